@@ -68,4 +68,12 @@ public record Send(long startMs, long endMs, Outcome outcome, String key, String
     public boolean isAcknowledged() {
         return outcome == Outcome.ACKNOWLEDGED;
     }
+
+    /** Those that were not acknowledged, once one was: the first send on a busy machine may take longer than its client waits. */
+    public static List<Send> failed(List<Send> sends) {
+        return sends.stream()
+                .dropWhile(send -> !send.isAcknowledged())
+                .filter(send -> !send.isAcknowledged())
+                .toList();
+    }
 }

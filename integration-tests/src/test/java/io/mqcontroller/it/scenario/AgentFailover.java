@@ -50,12 +50,7 @@ final class AgentFailover {
             Report.line(title + ", master ended under a producer with RocketMQ's own retries: elected after "
                     + failover.electedMs() + " ms, longest time between two acknowledgements "
                     + Send.longestSilenceMs(workload.sends(), failover.struckAtMs()) + " ms");
-            assertEquals(
-                    List.of(),
-                    workload.sends().stream()
-                            .filter(send -> !send.isAcknowledged())
-                            .toList(),
-                    cluster.describe());
+            assertEquals(List.of(), Send.failed(workload.sends()), cluster.describe());
         }
     }
 

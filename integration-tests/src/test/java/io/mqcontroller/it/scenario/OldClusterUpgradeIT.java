@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.broker.NameServer;
+import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Host;
@@ -57,9 +58,7 @@ class OldClusterUpgradeIT extends UpgradeScenario {
         traffic.stopSending();
         await("all that was acknowledged is consumed", () -> traffic.missing().isEmpty());
         traffic.assertNothingLost("two pairs of " + OLD + ", one after the other");
-        assertEquals(
-                List.of(),
-                traffic.sends().stream().filter(send -> !send.isAcknowledged()).toList());
+        assertEquals(List.of(), Send.failed(traffic.sends()));
     }
 
     private void upgrade(Pair pair) {

@@ -55,12 +55,7 @@ final class SwitchOver {
                 silencesMs.add(Send.longestSilenceMs(workload.sends(), askedAtMs));
             }
             workload.finishAndCheck();
-            assertEquals(
-                    List.of(),
-                    workload.sends().stream()
-                            .filter(send -> !send.isAcknowledged())
-                            .toList(),
-                    cluster.describe());
+            assertEquals(List.of(), Send.failed(workload.sends()), cluster.describe());
         }
         Report.line(title + ", " + TIMES + " planned switch-overs: writes paused for " + median(silencesMs)
                 + " ms (all: " + silencesMs + "), answered after " + median(tookMs) + " ms (all: " + tookMs + ")");

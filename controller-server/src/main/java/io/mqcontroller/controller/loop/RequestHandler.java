@@ -169,7 +169,7 @@ final class RequestHandler {
         if (registered.adopted()) {
             LOG.warn("event=replica_adopted group={} broker={} address={}", key.group(), key.id(), request.address());
             observer.onReplicaAdopted(key.group(), key.id());
-            elections.onAdopted(registered.group());
+            elections.mayBeNeeded(key.group());
         }
     }
 

@@ -113,12 +113,7 @@ public final class Elections implements LeaderTask {
     @Override
     public void onLeading(long term) {
         onFollowing();
-        log.speculative().groups().forEach((key, group) -> {
-            dirty.add(key);
-            if (UnknownReplicas.isAdopted(group)) {
-                onAdopted(group);
-            }
-        });
+        mayBeNeededAnywhere();
     }
 
     @Override
@@ -135,13 +130,6 @@ public final class Elections implements LeaderTask {
     @Override
     public long dueMs() {
         return someAreLeft ? clock.nowMs() : timers.nextDueMs();
-    }
-
-    /** A replica of the group was adopted: the first election gives others, which may hold newer data, time to show up. */
-    public void onAdopted(BrokerGroup group) {
-        if (!group.everElected()) {
-            firstElections.holdLater(group, softState(group.key()));
-        }
     }
 
     /** The recorded master has restarted, so it is ranked anew. */

@@ -4,6 +4,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides how long the first election of a group waits. The controllers don't know which replica was master before:
  * where replicas bring data, the longest log should win and not the first caller, so the others get time to show up.
+ * That time runs only while a replica is heard: brokers may be started long after their controllers.
  */
 final class FirstElections {
     private static final Logger LOG = LoggerFactory.getLogger(FirstElections.class);
@@ -39,14 +41,16 @@ final class FirstElections {
         this.timers = timers;
     }
 
-    /** Has the election held after the wait, without a request. */
-    void holdLater(BrokerGroup group, GroupSoftState state) {
-        begin(group, state);
-        timers.at(state.firstElectionSinceMs + settings.firstElectionWaitMs(), group.key());
-    }
-
     /** Whether the election is to be held now without a request; the group is looked at again when its wait is over. */
     boolean isDue(BrokerGroup group, GroupSoftState state) {
+        if (liveness.view(group.key(), clock.nowMs()).reports().values().stream()
+                .noneMatch(FirstElections::isHeard)) {
+            state.firstElectionSinceMs = GroupSoftState.NEVER;
+            state.severalHoldDataSinceMs = GroupSoftState.NEVER;
+        } else if (UnknownReplicas.isAdopted(group)) {
+            // Brokers that ran on have a role, and ask for no election.
+            begin(group, state);
+        }
         if (state.firstElectionSinceMs == GroupSoftState.NEVER) {
             return false;
         }
@@ -62,11 +66,11 @@ final class FirstElections {
     long dueMs(BrokerGroup group, GroupSoftState state) {
         SortedMap<BrokerId, ReplicaReport> holders = holdersOfData(group);
         boolean knowEpochs = holders.values().stream().anyMatch(report -> report.epoch() > 0);
-        if (holders.isEmpty() || knowEpochs && unknownReplicas.isAlone(group)) {
+        if (holders.isEmpty() && !missesAdoptedReplica(group) || knowEpochs && unknownReplicas.isAlone(group)) {
             return clock.nowMs();
         }
         begin(group, state);
-        if (knowEpochs) {
+        if (knowEpochs || holders.isEmpty()) {
             return state.firstElectionSinceMs + settings.firstElectionWaitMs();
         }
         long lastMs = state.firstElectionSinceMs + settings.firstElectionWaitForOldLogMs();
@@ -78,6 +82,19 @@ final class FirstElections {
             state.severalHoldDataSinceMs = clock.nowMs();
         }
         return Math.min(lastMs, state.severalHoldDataSinceMs + settings.firstElectionWaitMs());
+    }
+
+    /** Whether a replica from before these controllers, which most likely holds data, has not told of its log. */
+    private boolean missesAdoptedReplica(BrokerGroup group) {
+        LivenessView live = liveness.view(group.key(), clock.nowMs());
+        return group.replicas().size() > 1
+                && UnknownReplicas.isAdopted(group)
+                && !group.replicas().keySet().stream().map(live::of).allMatch(FirstElections::isHeard);
+    }
+
+    /** Alive, and not only by its registration. */
+    private static boolean isHeard(ReplicaReport report) {
+        return report.alive() && report.silentMs() >= 0;
     }
 
     private void begin(BrokerGroup group, GroupSoftState state) {
@@ -101,7 +118,8 @@ final class FirstElections {
                 .collect(Collectors.joining(", "));
         return start
                 + (holders.size() == 1 ? "a second replica with data from before" : "others with newer data")
-                + " (" + known + "); to decide now: mqctl group elect " + group.key() + " --to ID";
+                + (known.isEmpty() ? "" : " (" + known + ")") + "; to decide now: mqctl group elect " + group.key()
+                + " --to ID";
     }
 
     private SortedMap<BrokerId, ReplicaReport> holdersOfData(BrokerGroup group) {

@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Refusal;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FirstElectionTest {
     private final CoreHarness h = CoreHarness.leading();
@@ -200,6 +203,58 @@ class FirstElectionTest {
         h.lead(2);
         h.pass(6_100);
         assertEquals(Optional.of(new BrokerId(1)), h.group("g").master());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {5_000, 7_000, 600_000})
+    void waitOfARestoredGroupBeginsWithItsFirstHeartbeat(long silentMs) {
+        restoreWithBrokersDown();
+        h.pass(silentMs);
+        assertEquals(0, h.group("g").masterEpoch(), "no log is known");
+
+        comeBack(one, 12, 1_000);
+        assertEquals(Refusal.NO_ELIGIBLE_REPLICA, h.electFor(one).refusal());
+        h.pass(5_000);
+        comeBack(two, 12, 2_000);
+        h.pass(1_100);
+        assertEquals(Optional.of(new BrokerId(2)), h.group("g").master());
+    }
+
+    @Test
+    void emptyReplicaOfARestoredGroupWaitsForThoseThatWereNotHeard() {
+        restoreWithBrokersDown();
+        comeBack(one, -1, 0);
+        assertEquals(Refusal.NO_ELIGIBLE_REPLICA, h.electFor(one).refusal());
+        h.pass(5_000);
+        comeBack(two, 12, 2_000);
+        h.pass(1_100);
+        assertEquals(Optional.of(new BrokerId(2)), h.group("g").master());
+    }
+
+    @Test
+    void waitBeginsAnewWhenAllReplicasWereGone() {
+        two.beating = false;
+        bring(one, -1, 2_000);
+        h.electFor(one).refusal();
+        h.kill(one);
+        h.pass(60_000);
+        bring(two, -1, 1_000);
+        assertEquals(Refusal.NO_ELIGIBLE_REPLICA, h.electFor(two).refusal());
+    }
+
+    /** As after a restore: a new leader finds adopted replicas, and has heard none of them. */
+    private void restoreWithBrokersDown() {
+        for (Broker b : List.of(one, two)) {
+            b.beating = false;
+            h.register(b).value();
+        }
+        h.follow(CoreHarness.OTHER);
+        h.lead(2);
+    }
+
+    private void comeBack(Broker b, int epoch, long maxOffset) {
+        b.beating = true;
+        adopt(b, epoch, maxOffset);
     }
 
     @Test

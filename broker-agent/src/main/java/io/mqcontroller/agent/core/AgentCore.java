@@ -113,6 +113,7 @@ public final class AgentCore {
             onPermitRevoked(revoked.masterEpoch());
         } else if (event instanceof AgentEvent.WritesPaused paused) {
             handOver.onPaused(paused.number());
+            shutdown.onPaused(paused.number());
         } else if (event instanceof AgentEvent.IdentityStored) {
             registration.onStored();
         } else if (event instanceof AgentEvent.IdentityNotStored notStored) {

@@ -1,13 +1,15 @@
 package io.mqcontroller.agent.core;
 
 /**
- * Shuts the agent down. A master stops taking writes, waits a moment for another member of its set to have all it has,
- * and then gives its role back, so that the next master can begin at once.
+ * Shuts the agent down. A master stops taking writes, waits a moment for those that have begun and for another member
+ * of its set to have all it has, and then gives its role back, so that the next master can begin at once.
  */
 final class Shutdown implements AgentTask {
     private static final long CATCH_UP_MS = 1_000;
     private static final long RESIGN_MS = 2_000;
     private static final long LOOK_MS = 10;
+    /** The number of its pause of writes; those of hand-overs are above 0. */
+    private static final long PAUSE = -1;
 
     private final SharedState shared;
     private final LeaderSearch search;
@@ -17,6 +19,7 @@ final class Shutdown implements AgentTask {
     private Phase phase = Phase.NONE;
     private long dueMs = Long.MAX_VALUE;
     private long lookedMs;
+    private boolean logMayGrow;
     private int heldEpoch = SharedState.NO_EPOCH;
 
     private enum Phase {
@@ -47,6 +50,11 @@ final class Shutdown implements AgentTask {
         boolean wrote = shared.isMaster();
         heldEpoch = shared.view.masterEpoch();
         shared.stopping = true;
+        // A write that is appended after the next master has stopped copying waits for it until its client gives up.
+        logMayGrow = wrote && keeper.acking().size() > 1;
+        if (logMayGrow) {
+            shared.actions.add(new AgentAction.PauseWrites(PAUSE));
+        }
         if (wrote) {
             roles.leaveRole("the agent stops");
         }
@@ -64,10 +72,17 @@ final class Shutdown implements AgentTask {
         return phase == Phase.CATCHING_UP ? Math.min(dueMs, lookedMs + LOOK_MS) : dueMs;
     }
 
+    /** No write that saw the permit can be appended any more. */
+    void onPaused(long number) {
+        if (number == PAUSE) {
+            logMayGrow = false;
+        }
+    }
+
     /** To be called only with a report that was made after the broker was fenced. */
     void onReport() {
         lookedMs = shared.nowMs;
-        if (phase == Phase.CATCHING_UP && keeper.somebodyElseHasAll()) {
+        if (phase == Phase.CATCHING_UP && !logMayGrow && keeper.somebodyElseHasAll()) {
             resign();
         }
     }

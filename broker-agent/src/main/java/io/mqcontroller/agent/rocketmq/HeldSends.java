@@ -33,6 +33,9 @@ final class HeldSends {
      * clients that have not looked for the new master yet still send to this one. Does not wait.
      */
     void keepFor(long withinMs) {
+        if (atStop.isOpen()) {
+            return;
+        }
         SendRelay relay = relays.get();
         relay.open();
         atSwitchOver = relay;

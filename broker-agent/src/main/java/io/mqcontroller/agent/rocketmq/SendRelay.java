@@ -81,6 +81,12 @@ final class SendRelay {
         }
     }
 
+    boolean isOpen() {
+        synchronized (openOrClosed) {
+            return open;
+        }
+    }
+
     /** Takes a request; true: it will be answered. Any thread. */
     boolean take(ChannelHandlerContext ctx, RemotingCommand request) {
         if (isPassedOn(request)) {

@@ -366,4 +366,9 @@ final class AgentHarness {
         assertEquals(state, core.status().state());
         return this;
     }
+
+    /** The broker's answer to the pause of writes that the last step asked for. */
+    AgentEvent writesEnded() {
+        return new AgentEvent.WritesPaused(last(AgentAction.PauseWrites.class).number());
+    }
 }

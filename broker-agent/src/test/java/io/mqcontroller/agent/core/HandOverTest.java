@@ -172,7 +172,7 @@ class HandOverTest {
         ordered(ORDER, 90);
         paused();
         agent.on(new AgentEvent.StopRequested());
-        agent.pass(10);
+        agent.on(agent.writesEnded()).pass(10);
         ControllerRequest.Heartbeat heartbeat = agent.request(ControllerRequest.Heartbeat.class);
         assertTrue(heartbeat.resigns());
         assertEquals(0, heartbeat.handOver().to());

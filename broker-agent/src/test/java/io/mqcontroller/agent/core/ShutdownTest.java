@@ -22,7 +22,7 @@ class ShutdownTest {
         stop().is(AgentState.FENCED);
         assertEquals(0, agent.indexOf(AgentAction.Fence.class));
         assertFalse(agent.did(AgentAction.Stopped.class));
-        agent.after(10);
+        agent.on(agent.writesEnded()).after(10);
         assertFalse(agent.asks(ControllerRequest.Heartbeat.class));
         agent.slaves = List.of(slave(2, 100));
         agent.after(10);
@@ -32,6 +32,20 @@ class ShutdownTest {
         agent.answer(ControllerRequest.Heartbeat.class, granted(view(1, 5, 8, 1, 2), 0));
         assertTrue(agent.did(AgentAction.Stopped.class));
         agent.is(AgentState.STOPPED);
+    }
+
+    /** Appended later, it would wait for a slave that has left, for longer than its client waits. */
+    @Test
+    void writeThatHasPassedThePermitIsCopiedBeforeTheRoleIsGivenBack() {
+        agent.master(1, 2).lease(2_000);
+        agent.slaves = List.of(slave(2, 100));
+        agent.tick();
+        stop();
+        AgentEvent writesEnded = agent.writesEnded();
+        agent.after(10);
+        assertFalse(agent.asks(ControllerRequest.Heartbeat.class));
+        agent.on(writesEnded).after(10);
+        assertTrue(agent.request(ControllerRequest.Heartbeat.class).resigns());
     }
 
     @Test
@@ -58,7 +72,7 @@ class ShutdownTest {
     void newMasterEndsTheWait() {
         agent.master(1, 2);
         agent.answering = false;
-        stop().pass(100);
+        stop().on(agent.writesEnded()).pass(100);
         agent.push(view(2, 6, 9, 2));
         assertTrue(agent.did(AgentAction.Stopped.class));
         assertFalse(agent.did(AgentAction.BecomeSlave.class));

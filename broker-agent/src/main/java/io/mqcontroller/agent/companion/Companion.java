@@ -7,9 +7,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The broker's side: starts the process beside it, keeps it told of the last will, and starts it again if it has ended. */
 public final class Companion implements AutoCloseable {
@@ -41,6 +43,7 @@ public final class Companion implements AutoCloseable {
 
     private static final long END_WITHIN_MS = 2_000;
     private static final int NOTHING = -1;
+    private static final Pattern PID = Pattern.compile("\\d{1,9}");
 
     private final String mainClass;
     private final String classPath;
@@ -133,6 +136,8 @@ public final class Companion implements AutoCloseable {
         memory = heart.share();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // First, for only the beginning of a long command line is told to other processes.
+        command.add(markOf(processFile));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", classPath, mainClass, processFile.toString(), memory.toString()));
         Files.createDirectories(output.toAbsolutePath().getParent());
@@ -143,13 +148,15 @@ public final class Companion implements AutoCloseable {
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         process = builder.start();
         pipe = new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
-        Files.writeString(processFile, identity(process.toHandle()));
+        Files.writeString(processFile, process.pid() + "\n");
     }
 
-    /** The number of a process may be another one's later. */
-    private static String identity(ProcessHandle handle) {
-        return handle.pid() + " "
-                + handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L) + "\n";
+    /**
+     * The option by which the process is recognised, for its number may be another one's later. The time of its start won't do: Linux
+     * tells another one whenever the wall clock was set.
+     */
+    private static String markOf(Path processFile) {
+        return "-Dmqagent.companion=" + processFile.toAbsolutePath().normalize();
     }
 
     /**
@@ -162,11 +169,11 @@ public final class Companion implements AutoCloseable {
         if (!Files.exists(processFile)) {
             return false;
         }
-        String known = Files.readString(processFile);
+        Matcher pid = PID.matcher(Files.readString(processFile, StandardCharsets.ISO_8859_1));
         Files.delete(processFile); // which is what it looks for
-        Optional<ProcessHandle> previous = known.matches("\\d{1,9} \\d{1,18}\n")
-                ? ProcessHandle.of(Long.parseLong(known.substring(0, known.indexOf(' '))))
-                        .filter(handle -> identity(handle).equals(known))
+        Optional<ProcessHandle> previous = pid.lookingAt()
+                ? ProcessHandle.of(Long.parseLong(pid.group()))
+                        .filter(handle -> handle.info().commandLine().orElse("").contains(markOf(processFile)))
                 : Optional.empty();
         if (previous.isPresent() && !awaitFree(port)) {
             previous.get().destroyForcibly();

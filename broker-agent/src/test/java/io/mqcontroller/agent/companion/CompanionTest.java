@@ -1,13 +1,17 @@
 package io.mqcontroller.agent.companion;
 
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.CompanionMain;
+import io.mqcontroller.agent.runtime.PrintingListener;
 import io.mqcontroller.agent.spi.AgentListener;
 import java.io.BufferedReader;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CompanionTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final InetSocketAddress FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     @TempDir
     Path folder;
@@ -51,18 +56,48 @@ class CompanionTest {
                         .ifPresentOrElse(begun::complete, () -> begun.completeExceptionally(cause));
             }
         };
-        try (Companion companion = new Companion(
+        try (Companion companion = companion(log)) {
+            companion.start();
+            begun.get(60, TimeUnit.SECONDS).onExit().get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Linux tells when a process began by today's wall clock: once that was set, the next broker is told another time. */
+    @Test
+    void theNextBrokerFindsTheProcessAfterTheClockWasSet() throws Exception {
+        try (Companion companion = companion(new PrintingListener())) {
+            companion.start();
+            await("the process runs")
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(() -> Files.exists(processFile) && Files.size(processFile) > 0);
+            String pid = Files.readString(processFile).strip().split(" ")[0];
+            ProcessHandle process = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+            await("it has its arguments")
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(() -> process.info().commandLine().orElse("").contains("-cp"));
+            Files.writeString(processFile, pid + " 1000\n");
+
+            assertTrue(Companion.takePortBack(processFile, FREE_PORT));
+        }
+    }
+
+    @Test
+    void anotherProcessWithItsNumberIsLeftAlone() throws Exception {
+        Files.writeString(processFile, ProcessHandle.current().pid() + "\n");
+
+        assertFalse(Companion.takePortBack(processFile, FREE_PORT));
+    }
+
+    private Companion companion(AgentListener log) {
+        return new Companion(
                 CompanionMain.class.getName(),
                 CLASS_PATH,
                 processFile,
                 folder.resolve("companion.log"),
-                () -> Optional.of(0),
-                epoch -> null,
+                () -> Optional.of(1),
+                epoch -> ofMaster(0),
                 () -> {},
-                log)) {
-            companion.start();
-            begun.get(60, TimeUnit.SECONDS).onExit().get(60, TimeUnit.SECONDS);
-        }
+                log);
     }
 
     /** The kernel closes what a killed broker had open one after the other, and it may have thousands of connections. */

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.spi.AgentListener;
 
 /** Prints the messages of an agent to the output of its test. */
-final class PrintingListener implements AgentListener {
+public final class PrintingListener implements AgentListener {
     @Override
     public void info(String message) {
         System.out.println(message);

@@ -11,6 +11,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -156,9 +159,22 @@ public final class Broker implements AutoCloseable {
 
     /** Whether this text is in its log, of this start or one before. */
     public boolean hasLogged(String text) {
+        return lastLogged(text).isPresent();
+    }
+
+    /** How long ago it last loaded its store, if that was within a day. */
+    public Duration sinceStoreWasLoaded() {
+        LocalTime now = LocalTime.now(ZoneId.systemDefault());
+        String line = lastLogged("message store recover end")
+                .orElseThrow(() -> new AssertionError("no store was loaded\n" + describe()));
+        Duration since = Duration.between(LocalTime.parse(line.substring(0, line.indexOf(' '))), now);
+        return since.isNegative() ? since.plusDays(1) : since;
+    }
+
+    private Optional<String> lastLogged(String text) {
         Path log = ApacheCommand.log(folder.resolve("home-" + name));
         try (Stream<String> lines = Files.exists(log) ? Files.lines(log) : Stream.of()) {
-            return lines.anyMatch(line -> line.contains(text));
+            return lines.filter(line -> line.contains(text)).reduce((earlier, later) -> later);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -213,9 +229,13 @@ public final class Broker implements AutoCloseable {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
-            String[] known = Files.readString(file).trim().split(" ");
-            return ProcessHandle.of(Long.parseLong(known[0])).filter(found -> found.info().startInstant().stream()
-                    .anyMatch(start -> start.toEpochMilli() == Long.parseLong(known[1])));
+            String pid = Files.readString(file).trim().split(" ")[0];
+            // Empty if the broker was killed as it wrote the file.
+            return pid.isEmpty()
+                    ? Optional.empty()
+                    : ProcessHandle.of(Long.parseLong(pid))
+                            .filter(found ->
+                                    found.info().commandLine().orElse("").contains(file.toString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

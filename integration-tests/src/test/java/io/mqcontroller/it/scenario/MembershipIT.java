@@ -65,8 +65,9 @@ class MembershipIT {
         try (RegistrationLoad load = new RegistrationLoad(controllers);
                 SimulatedGroup group = SimulatedGroup.healthy(controllers, 2, 120_000)) {
             GroupView before = group.view();
+            controllers.nodes().forEach(node -> beatTo(node, group));
             for (int i = 0; i < 2; i++) {
-                join();
+                beatTo(join(), group);
             }
             load.awaitMore(20);
             assertEquals(Set.of("n0", "n1", "n2", "n3", "n4"), voters());
@@ -95,7 +96,9 @@ class MembershipIT {
             assertTrue(MembersTool.members(first).getTerm() <= term);
             String peers =
                     controllers.awaitLeader().metadata().orElseThrow().fields().get("peers");
-            assertTrue(!peers.contains(first.id() + ":") && peers.contains("n3:"), peers);
+            assertTrue(
+                    !peers.contains(first.id() + ":") && voters().stream().allMatch(id -> peers.contains(id + ":")),
+                    peers);
 
             kill(first);
             kill(second);
@@ -184,11 +187,18 @@ class MembershipIT {
         return node;
     }
 
-    private void join() {
+    private ControllerNode join() {
         ControllerNode node = startAsLearner();
         change(MembershipRequest.newBuilder()
                 .setPromote(PromoteLearner.newBuilder().setNodeId(node.id())));
         awaitPart(node, MemberPart.VOTER);
+        return node;
+    }
+
+    /** Brokers beat to every controller: one that is heard only by a removed leader is dead to the next. */
+    private static void beatTo(ControllerNode node, SimulatedGroup group) {
+        group.broker(1).keepBeatingTo(node.address());
+        group.broker(2).keepBeatingTo(node.address());
     }
 
     private void remove(ControllerNode node) {

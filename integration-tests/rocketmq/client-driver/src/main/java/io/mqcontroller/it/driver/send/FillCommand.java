@@ -16,6 +16,8 @@ public final class FillCommand {
 
     public static void run(String[] args) throws Exception {
         DefaultMQProducer producer = ProduceCommand.producer(args[0], "fill", TIMEOUT_MS);
+        // The first question for a route includes loading the classes for it, and is not repeated.
+        producer.setMqClientApiTimeout(TIMEOUT_MS);
         producer.setRetryTimesWhenSendFailed(5);
         // What cannot be compressed is not worth trying.
         producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE);

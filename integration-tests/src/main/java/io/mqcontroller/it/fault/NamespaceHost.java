@@ -67,6 +67,10 @@ final class NamespaceHost implements AutoCloseable {
         return host;
     }
 
+    String cable() {
+        return cable;
+    }
+
     void plug(boolean in) {
         NetworkCommand.run("ip", "link", "set", cable, in ? "up" : "down");
     }
@@ -83,7 +87,6 @@ final class NamespaceHost implements AutoCloseable {
         run("nft", "add", "element", "inet", "cut", "services", "{ " + port + " }");
     }
 
-    /** TCP sends what is lost again, after 200 ms and more: so this is delay and jitter, too. */
     void drop(int percent) {
         run("nft", "add", "rule", "inet", "cut", "lossy", "numgen", "random", "mod", "100", "<", "" + percent, "drop");
     }

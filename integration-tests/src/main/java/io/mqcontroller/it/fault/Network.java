@@ -37,7 +37,8 @@ public final class Network implements AutoCloseable {
     /** A hub without hosts. Fails, and says what is missing, where the machine or the way of starting does not allow it. */
     public static Network open() {
         requireOwn();
-        NetworkCommand.run("ip", "link", "add", HUB, "type", "bridge");
+        // Without an address of its own a bridge has the lowest of its ports, which changes as they come and go.
+        NetworkCommand.run("ip", "link", "add", HUB, "address", "02:00:00:00:00:01", "type", "bridge");
         Network network = new Network();
         NetworkCommand.run("ip", "addr", "add", network.hub.address() + "/24", "dev", HUB);
         NetworkCommand.run("ip", "link", "set", HUB, "up");
@@ -109,6 +110,11 @@ public final class Network implements AutoCloseable {
     /** So many of a hundred packets to this host are lost. */
     public synchronized void lose(int percent, Host to) {
         hosts.get(to.name()).drop(percent);
+    }
+
+    /** Packets to and from this host take so long, give or take the jitter, until the line is closed. */
+    public synchronized DelayLine delay(Host host, int delayMs, int jitterMs) {
+        return DelayLine.insert(hosts.get(host.name()).cable(), HUB, delayMs, jitterMs);
     }
 
     /** Everybody reaches everybody again. */

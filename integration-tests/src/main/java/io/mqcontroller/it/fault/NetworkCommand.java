@@ -10,11 +10,12 @@ import java.util.List;
 final class NetworkCommand {
     private NetworkCommand() {}
 
-    static void run(String... command) {
-        runWithInput("", List.of(command));
+    /** Returns what it printed. */
+    static String run(String... command) {
+        return runWithInput("", List.of(command));
     }
 
-    static void runWithInput(String input, List<String> command) {
+    static String runWithInput(String input, List<String> command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -25,6 +26,7 @@ final class NetworkCommand {
             if (process.waitFor() != 0) {
                 throw new AssertionError(String.join(" ", command) + " failed: " + output);
             }
+            return output;
         } catch (IOException e) {
             throw new UncheckedIOException(String.join(" ", command), e);
         } catch (InterruptedException e) {

@@ -3,15 +3,19 @@ package io.mqcontroller.it.campaign;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.campaign.GroupPlan.ReplicaPlan;
+import io.mqcontroller.it.campaign.IncidentKind.Lane;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.fault.Network;
+import io.mqcontroller.it.fault.WallClocks;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Host;
+import io.mqcontroller.it.process.Placement;
 import io.mqcontroller.it.process.Product;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +24,13 @@ import java.util.TreeMap;
 
 /** The processes of one run, each on a host and a disk of its own, and the words in which incidents speak of them. */
 final class CampaignCluster implements AutoCloseable {
+    private static final int DELAY_MS = 150;
+    private static final int JITTER_MS = 140;
+
     private final Network network = Network.open();
     private final Disks disks = new Disks();
+    private final WallClocks clocks = new WallClocks();
+    private final Placement placement;
     private final List<TestCluster> groups = new ArrayList<>();
     private final TestCluster servers;
     private final Optional<Closing> closing;
@@ -31,10 +40,11 @@ final class CampaignCluster implements AutoCloseable {
 
     /** Prepares everything; nothing is started yet. */
     CampaignCluster(Plan plan) {
+        placement = plan.strikes(Lane.CLOCKS) ? clocks.on(network.hostForEach()) : network.hostForEach();
         TestCluster.Builder builder = TestCluster.of("campaign")
                 .controllers(plan.controllers())
                 .brokers(0)
-                .placement(network.hostForEach());
+                .placement(placement);
         closing = plan.closed() ? Optional.of(Closing.prepare(builder)) : Optional.empty();
         servers = builder.prepare();
         controllers().nodes().forEach(node -> disks.mountAt(node.storePath()));
@@ -66,7 +76,7 @@ final class CampaignCluster implements AutoCloseable {
         TestCluster.Builder builder = TestCluster.of(plan.name())
                 .group(plan.name())
                 .brokers(plan.replicas().size())
-                .placement(network.hostForEach())
+                .placement(placement)
                 .brokerKey("timerWheelEnable", "true")
                 .brokerKey("transactionTimeOut", "1000")
                 .brokerKey("transactionCheckInterval", "2000")
@@ -140,8 +150,11 @@ final class CampaignCluster implements AutoCloseable {
             operate("node", "replace", old.id(), fresh.id(), "--yes", "--wait", "30s");
             retire(old);
         } catch (AssertionError | IllegalStateException notNow) {
-            mqctl("node", "remove", fresh.id(), "--yes", "--wait", "30s");
-            retire(fresh);
+            try {
+                mqctl("node", "remove", fresh.id(), "--yes", "--wait", "30s");
+            } finally {
+                retire(fresh);
+            }
             throw new IllegalStateException("not replaced", notNow);
         }
     }
@@ -151,6 +164,17 @@ final class CampaignCluster implements AutoCloseable {
         node.close();
         controllers().nodes().remove(node);
         controllers().nodes().forEach(controllers()::writeConfiguration);
+    }
+
+    /** Sets the wall clock of a host so far from true time; the result sets it right. */
+    Runnable setClock(Host host, Duration offset) {
+        clocks.set(host, offset);
+        return () -> clocks.set(host, Duration.ZERO);
+    }
+
+    /** Delays the packets of a host; the result ends that. */
+    Runnable delay(Host host) {
+        return network.delay(host, DELAY_MS, JITTER_MS)::close;
     }
 
     void renewCertificates() {
@@ -286,6 +310,7 @@ final class CampaignCluster implements AutoCloseable {
         groups.forEach(TestCluster::close);
         servers.close();
         closing.ifPresent(Closing::close);
+        clocks.close();
         network.close();
     }
 }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 /** Whole clusters under faults that a seed draws. All options stand in docs/testing.md. */
 @Tag("network")
 class CampaignIT {
+    /** The default draws neither clocks nor delays, for which programs would have to be installed. */
     private static final long FIRST_SEED = Long.getLong("campaign.seed", 67);
+
     private static final int RUNS = Integer.getInteger("campaign.runs", 1);
     private static final long MINUTES = Long.getLong("campaign.minutes", 24 * 60);
     private static final boolean SHRINK = Boolean.getBoolean("campaign.shrink");
@@ -39,7 +41,15 @@ class CampaignIT {
         String wanted = System.getProperty("campaign.kinds");
         return wanted == null
                 ? EnumSet.allOf(IncidentKind.class)
-                : Stream.of(wanted.split(",")).map(IncidentKind::valueOf).collect(Collectors.toSet());
+                : Stream.of(wanted.split(",")).flatMap(CampaignIT::named).collect(Collectors.toSet());
+    }
+
+    /** All kinds of the lane with this name, or else the one kind. */
+    private static Stream<IncidentKind> named(String name) {
+        List<IncidentKind> ofLane = Stream.of(IncidentKind.values())
+                .filter(kind -> kind.lane().name().equals(name))
+                .toList();
+        return ofLane.isEmpty() ? Stream.of(IncidentKind.valueOf(name)) : ofLane.stream();
     }
 
     /** The first releases know neither TLS nor logins. */

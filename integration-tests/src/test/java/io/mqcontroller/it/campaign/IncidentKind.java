@@ -8,6 +8,7 @@ import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /** Everything that a campaign does to a cluster. */
@@ -183,13 +184,44 @@ enum IncidentKind {
         String machine = cluster.master(incident.group()).host().address();
         cluster.operate("drain", "--machine", machine);
         return () -> cluster.mqctl("undrain", "--machine", machine);
+    }),
+
+    LEADER_CLOCK_AHEAD(Lane.CLOCKS, (cluster, incident) -> {
+        return cluster.setClock(cluster.leader().host(), Duration.ofHours(1));
+    }),
+    LEADER_CLOCK_BEHIND(Lane.CLOCKS, (cluster, incident) -> {
+        return cluster.setClock(cluster.leader().host(), Duration.ofDays(-1));
+    }),
+    MASTER_CLOCK_AHEAD(Lane.CLOCKS, (cluster, incident) -> {
+        return cluster.setClock(cluster.master(incident.group()).host(), Duration.ofHours(1));
+    }),
+    MASTER_CLOCK_BEHIND(Lane.CLOCKS, (cluster, incident) -> {
+        return cluster.setClock(cluster.master(incident.group()).host(), Duration.ofDays(-1));
+    }),
+    SLAVE_CLOCK_AHEAD(Lane.CLOCKS, (cluster, incident) -> {
+        return cluster.setClock(cluster.slave(incident.group()).host(), Duration.ofHours(1));
+    }),
+    SLAVE_CLOCK_BEHIND(Lane.CLOCKS, (cluster, incident) -> {
+        return cluster.setClock(cluster.slave(incident.group()).host(), Duration.ofDays(-1));
+    }),
+
+    LEADER_DELAYED(Lane.DELAYS, (cluster, incident) -> {
+        return cluster.delay(cluster.leader().host());
+    }),
+    MASTER_DELAYED(Lane.DELAYS, (cluster, incident) -> {
+        return cluster.delay(cluster.master(incident.group()).host());
+    }),
+    SLAVE_DELAYED(Lane.DELAYS, (cluster, incident) -> {
+        return cluster.delay(cluster.slave(incident.group()).host());
     });
 
     /** Parts of a cluster to which one thing is done at a time. */
     enum Lane {
         CONTROLLERS,
         NETWORK,
-        BROKERS
+        BROKERS,
+        CLOCKS,
+        DELAYS
     }
 
     /** How it strikes; the result undoes it. */

@@ -55,6 +55,13 @@ record Plan(long seed, int controllers, boolean closed, List<GroupPlan> groups, 
                     .map(incident -> new Incident(0, incident.kind(), own, incident.beginMs(), incident.lengthMs()))
                     .forEach(incidents::add);
         }
+        // Each in a third of the runs, for they slow everything down, and some faults need a quick cluster to show.
+        for (Lane lane : List.of(Lane.CLOCKS, Lane.DELAYS)) {
+            SplittableRandom ofLane = random.split();
+            if (ofLane.nextInt(3) == 1) {
+                incidents.addAll(lane(kind -> kind.lane() == lane, scope, groups.size(), ofLane));
+            }
+        }
         return new Plan(seed, controllers, closed, groups, numbered(incidents));
     }
 
@@ -93,6 +100,10 @@ record Plan(long seed, int controllers, boolean closed, List<GroupPlan> groups, 
 
     boolean strikes(IncidentKind kind, int group) {
         return incidents.stream().anyMatch(incident -> incident.kind() == kind && incident.group() == group);
+    }
+
+    boolean strikes(Lane lane) {
+        return incidents.stream().anyMatch(incident -> incident.kind().lane() == lane);
     }
 
     /** Names of the groups that are like this. */

@@ -2,16 +2,18 @@ package io.mqcontroller.raft.process;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs {@code strace} on a running process: it lets a chosen sync of the process fail, wait, or be the last thing it
- * does. Calls are counted for each thread on its own, from the moment of attaching.
+ * Runs {@code strace} on a running process: it lets a chosen sync of the process, or write of a file, fail, wait, or be the last thing
+ * it does. Calls are counted for each thread on its own, from the moment of attaching.
  */
 public final class Strace implements AutoCloseable {
     private static final String SYNCS = "fdatasync,fsync";
+    private static final String WRITES = "write,ftruncate";
     private static final String MISSING = "strace is missing (Debian: apt-get install strace)";
 
     private final Process strace;
@@ -27,7 +29,18 @@ public final class Strace implements AutoCloseable {
      * @throws IOException if it can't be done here; the message says why
      */
     public static Strace attach(long pid, String fault) throws IOException {
-        List<String> command = new ArrayList<>(injecting(fault));
+        return attach(pid, injecting(SYNCS, fault));
+    }
+
+    /** The same for writes of this file, which need not be there yet. */
+    public static Strace attachToWrites(long pid, Path file, String fault) throws IOException {
+        List<String> command = new ArrayList<>(injecting(WRITES, fault));
+        command.addAll(List.of("-P", file.toString()));
+        return attach(pid, command);
+    }
+
+    private static Strace attach(long pid, List<String> injecting) throws IOException {
+        List<String> command = new ArrayList<>(injecting);
         command.addAll(List.of("-p", Long.toString(pid)));
         Process strace;
         try {
@@ -59,8 +72,8 @@ public final class Strace implements AutoCloseable {
         }
     }
 
-    private static List<String> injecting(String fault) {
-        return List.of("strace", "-f", "-e", "trace=" + SYNCS, "-e", "inject=" + SYNCS + ":" + fault);
+    private static List<String> injecting(String calls, String fault) {
+        return List.of("strace", "-f", "-e", "trace=" + calls, "-e", "inject=" + calls + ":" + fault);
     }
 
     /**
@@ -68,7 +81,7 @@ public final class Strace implements AutoCloseable {
      * its pid and its end.
      */
     static List<String> fromTheStart(String fault) {
-        List<String> command = new ArrayList<>(injecting(fault));
+        List<String> command = new ArrayList<>(injecting(SYNCS, fault));
         command.addAll(List.of("--seccomp-bpf", "-D", "-o", "/dev/null"));
         return command;
     }

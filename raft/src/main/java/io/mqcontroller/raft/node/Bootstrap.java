@@ -23,8 +23,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>So a member with a new store takes part only when a majority <em>of the others</em> has welcomed it with this
  * store. Had it taken part with another store, a majority of the others would know that one; any two such majorities
- * share a member, and this member refuses. Of three members the first start needs all three, of five four. A member whose
- * damaged store was replaced has forgotten whom it met, and its welcome does not count.
+ * share a member, and this member refuses. Of three members the first start needs all three, of five four.
+ *
+ * <p>A member whose damaged store was replaced remembers the new store, but has forgotten earlier ones. So at least half of the
+ * others must have welcomed it without having forgotten: so many still share a member with each majority.
  */
 final class Bootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
@@ -33,6 +35,7 @@ final class Bootstrap {
 
     private final SortedSet<NodeId> others;
     private final Set<NodeId> welcomes = new ConcurrentSkipListSet<>();
+    private final Set<NodeId> remembering = new TreeSet<>();
     private volatile boolean done;
 
     /** @param others the first members of the cluster, but this one */
@@ -58,11 +61,18 @@ final class Bootstrap {
         return new Bootstrap(others);
     }
 
-    /** A peer has accepted this member with its store. Any thread. */
-    void onWelcome(NodeId peer) {
+    /**
+     * A peer has accepted this member with its store. Any thread.
+     *
+     * @param remembers whether it would know if it had met this member with another store
+     */
+    synchronized void onWelcome(NodeId peer, boolean remembers) {
         if (others.contains(peer)) {
             welcomes.add(peer);
-            done |= 2 * welcomes.size() > others.size();
+            if (remembers) {
+                remembering.add(peer);
+            }
+            done |= 2 * welcomes.size() > others.size() && 2 * remembering.size() >= others.size();
         }
     }
 

@@ -309,7 +309,12 @@ public final class RaftNode implements AutoCloseable {
 
         @Override
         public void onWelcome(NodeId peer) {
-            bootstrap.onWelcome(peer);
+            bootstrap.onWelcome(peer, true);
+        }
+
+        @Override
+        public void onWelcomeAfterLoss(NodeId peer) {
+            bootstrap.onWelcome(peer, false);
         }
 
         @Override

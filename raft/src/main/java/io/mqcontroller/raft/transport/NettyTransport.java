@@ -185,8 +185,8 @@ public final class NettyTransport implements Transport {
     /** Passes the answers of peers to the receiver. */
     private final class Answers implements PeerLink.Observer {
         @Override
-        public void onWelcome(NodeId peer) {
-            receiver.ifPresent(told -> told.onWelcome(peer));
+        public void onWelcome(NodeId peer, boolean remembers) {
+            receiver.ifPresent(remembers ? told -> told.onWelcome(peer) : told -> told.onWelcomeAfterLoss(peer));
         }
 
         @Override

@@ -83,8 +83,8 @@ final class PeerLink {
 
     /** Is told how peers answer hello. Called on event loops. */
     interface Observer {
-        /** The peer accepts this member, and has met it with no other store. */
-        void onWelcome(NodeId peer);
+        /** The peer accepts this member; {@code remembers} as in {@link PeerLink#onReady}. */
+        void onWelcome(NodeId peer, boolean remembers);
 
         void onRefused(NodeId peer, Refusal refusal);
 
@@ -275,9 +275,7 @@ final class PeerLink {
         pauseMs = FIRST_PAUSE_MS;
         loggedFailure = Optional.empty();
         LOG.info("event=peer_connected peer={} address={}:{}", peer, address.getHostString(), address.getPort());
-        if (remembers) {
-            observer.onWelcome(peer);
-        }
+        observer.onWelcome(peer, remembers);
         drain();
     }
 

@@ -72,6 +72,9 @@ public interface Transport extends AutoCloseable {
         /** The peer accepts this member: it has not met it with another store. */
         void onWelcome(NodeId peer);
 
+        /** The peer accepts this member, but has lost what it knew of earlier stores with a damaged one of its own. */
+        default void onWelcomeAfterLoss(NodeId peer) {}
+
         void onRefused(NodeId peer, Refusal refusal);
 
         /** The connection to the peer has ended, and nobody listens at its address any more. */

@@ -13,8 +13,8 @@ public final class FirstContact {
     }
 
     /** {@code peer} takes what this member sends. */
-    public void onWelcome(NodeId peer) {
-        bootstrap.onWelcome(peer);
+    public void onWelcome(NodeId peer, boolean remembers) {
+        bootstrap.onWelcome(peer, remembers);
     }
 
     /** Whether the member may take part. */

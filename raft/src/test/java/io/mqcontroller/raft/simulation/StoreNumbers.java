@@ -116,9 +116,9 @@ final class StoreNumbers {
         }
     }
 
-    private void onWelcome(NodeId peer) {
+    private void onWelcome(NodeId peer, boolean remembers) {
         boolean before = mayTakePart();
-        contact.onWelcome(peer);
+        contact.onWelcome(peer, remembers);
         welcomes++;
         if (!before && mayTakePart()) {
             tookPart = true;
@@ -158,10 +158,10 @@ final class StoreNumbers {
         if (!node.running() || node.paused() || node.life() != ofLife) {
             return;
         }
-        if (!welcome) {
+        if (welcome) {
+            onWelcome(peer, remembers);
+        } else {
             onRefused();
-        } else if (remembers) {
-            onWelcome(peer);
         }
     }
 }

@@ -67,7 +67,7 @@ class InboundPeerHandlerTest {
                     thread,
                     new PeerLink.Observer() {
                         @Override
-                        public void onWelcome(NodeId peer) {}
+                        public void onWelcome(NodeId peer, boolean remembers) {}
 
                         @Override
                         public void onRefused(NodeId peer, Refusal refusal) {}

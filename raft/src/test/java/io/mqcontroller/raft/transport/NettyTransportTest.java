@@ -83,6 +83,7 @@ class NettyTransportTest {
         private final NettyTransport transport;
         private final Queue<Received> received = new ConcurrentLinkedQueue<>();
         private final Queue<NodeId> welcomes = new ConcurrentLinkedQueue<>();
+        private final Queue<NodeId> welcomesAfterLoss = new ConcurrentLinkedQueue<>();
         private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
 
         End(String cluster, NodeId self, NodeId peer, int peerPort) {
@@ -133,6 +134,11 @@ class NettyTransportTest {
         @Override
         public void onWelcome(NodeId peer) {
             welcomes.add(peer);
+        }
+
+        @Override
+        public void onWelcomeAfterLoss(NodeId peer) {
+            welcomesAfterLoss.add(peer);
         }
 
         @Override
@@ -278,11 +284,12 @@ class NettyTransportTest {
 
     /** It may have met this member with another store before it lost its own. */
     @Test
-    void welcomeOfAMemberThatHasForgottenTheStoresOfOthersIsNotCounted() throws Exception {
+    void welcomeOfAMemberThatHasForgottenTheStoresOfOthersIsToldApart() throws Exception {
         End n1 = new End("c", N1, N0, freePort(), new Stores(1, true));
         End n0 = new End("c", N0, N1, n1.listen(0).port(), new Stores(7));
         sendUntilReceived(n0, n1);
         assertTrue(n0.welcomes.isEmpty());
+        assertEquals(N1, n0.welcomesAfterLoss.peek());
     }
 
     @Test

@@ -1,25 +1,36 @@
 package io.mqcontroller.benchmark;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 /** Medians of failovers, and the longest pause, as Markdown. */
 final class FailoverTable {
+    private static final String HEAD =
+            "| group | fault | runs | RocketMQ's client paused | noticed | elected | writes paused | longest pause |"
+                    + " back in the set after healing | after loading its store |\n"
+                    + "|---|---|---:|---:|---:|---:|---:|---:|---:|---:|\n";
+    private static final String LEADER_HEAD =
+            "\n| controllers whose leader is killed | runs | no change for | longest |\n|---|---:|---:|---:|\n";
+
     private final StringBuilder rows = new StringBuilder();
+    private final StringBuilder leaderRows = new StringBuilder();
     private final StringBuilder remarks = new StringBuilder();
 
     /**
      * Times in ms; -1: nobody was elected.
      *
      * @param ordinaryMs for which a producer as RocketMQ makes it got no acknowledgement
+     * @param afterLoadMs the part of {@code backInSetMs} after the old master had loaded its store; -1: it did not start anew
      */
-    record Measured(long ordinaryMs, long noticedMs, long electedMs, long pausedMs, long backInSetMs) {}
+    record Measured(
+            long ordinaryMs, long noticedMs, long electedMs, long pausedMs, long backInSetMs, long afterLoadMs) {}
 
     void add(String group, MeasuredFault fault, List<Measured> measured) {
         rows.append(String.format(
                 Locale.ROOT,
-                "| %s | %s | %d | **%s** | %s | %s | %s | %s | %s |%n",
+                "| %s | %s | %d | **%s** | %s | %s | %s | %s | %s | %s |%n",
                 group,
                 fault.inWords(),
                 measured.size(),
@@ -28,7 +39,19 @@ final class FailoverTable {
                 fault.endsInElection() ? ms(median(measured, Measured::electedMs)) : "nobody",
                 ms(median(measured, Measured::pausedMs)),
                 ms(measured.stream().mapToLong(Measured::pausedMs).max().orElse(0)),
-                ms(median(measured, Measured::backInSetMs))));
+                ms(median(measured, Measured::backInSetMs)),
+                ms(median(measured, Measured::afterLoadMs))));
+    }
+
+    /** Times without a change after the leader of these controllers was killed. */
+    void addLeaderLosses(String controllers, List<Long> timesMs) {
+        leaderRows.append(String.format(
+                Locale.ROOT,
+                "| %s | %d | **%s** | %s |%n",
+                controllers,
+                timesMs.size(),
+                ms(median(timesMs, Long::longValue)),
+                ms(Collections.max(timesMs))));
     }
 
     /** What could not be measured. */
@@ -42,16 +65,14 @@ final class FailoverTable {
 
     @Override
     public String toString() {
-        return "| group | fault | runs | RocketMQ's client paused | noticed | elected | writes paused | longest pause |"
-                + " back in the set after healing |\n"
-                + "|---|---|---:|---:|---:|---:|---:|---:|---:|\n" + rows + remarks;
+        return (rows.isEmpty() ? "" : HEAD + rows) + (leaderRows.isEmpty() ? "" : LEADER_HEAD + leaderRows) + remarks;
     }
 
     private static String ms(long time) {
         return time < 0 ? "–" : String.format(Locale.ROOT, "%,d ms", time);
     }
 
-    private static long median(List<Measured> measured, ToLongFunction<Measured> time) {
+    private static <T> long median(List<T> measured, ToLongFunction<T> time) {
         long[] sorted = measured.stream().mapToLong(time).sorted().toArray();
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;

@@ -49,6 +49,12 @@ public final class FailoverTimes implements Callable<Integer> {
     private int runs;
 
     @Option(
+            names = "--leader-runs",
+            defaultValue = "0",
+            description = "Kills of the controllers' leader alone, without brokers: ${DEFAULT-VALUE}.")
+    private int leaderRuns;
+
+    @Option(
             names = "--minutes",
             defaultValue = "600",
             description = "No run begins later; each group may use an equal part: ${DEFAULT-VALUE}.")
@@ -122,14 +128,21 @@ public final class FailoverTimes implements Callable<Integer> {
         }
     }
 
-    /** @param release the folder of another release; null: this one */
-    private record Group(ControllerKind kind, boolean agent, Rule rule, Path release) {
+    private record Group(Build build, boolean agent, Rule rule) {
         @Override
         public String toString() {
-            return (kind == ControllerKind.OURS ? "" : kind + ", ")
+            return (build.kind() == ControllerKind.OURS ? "" : build.kind() + ", ")
                     + (agent ? "agent, " : "unmodified, ")
                     + rule
-                    + (release == null ? "" : ", " + release.getFileName());
+                    + (build.release() == null ? "" : ", " + build);
+        }
+    }
+
+    /** @param release the folder of another release of ours; null: this one */
+    private record Build(ControllerKind kind, Path release) {
+        @Override
+        public String toString() {
+            return release == null ? kind.toString() : release.getFileName().toString();
         }
 
         void use() {
@@ -150,19 +163,16 @@ public final class FailoverTimes implements Callable<Integer> {
     /** The exit code: 1 if something could not be measured. */
     @Override
     public Integer call() throws IOException {
-        List<Group> groups = groups();
+        List<Group> groups = runs > 0 ? groups() : List.of();
         long beganNanos = System.nanoTime();
         for (int i = 0; i < groups.size(); i++) {
             double share = minutes * (i + 1) / groups.size();
             long endNanos = beganNanos + (long) (share * TimeUnit.MINUTES.toNanos(1));
-            try {
-                measure(groups.get(i), endNanos);
-            } catch (Exception | AssertionError e) {
-                // What was measured before is worth keeping; that the rest is missing must be seen.
-                e.printStackTrace();
-                table.remark(groups.get(i) + " broke off: "
-                        + e.toString().lines().findFirst().orElse(""));
-            }
+            Group group = groups.get(i);
+            attempt(group.toString(), () -> measure(group, endNanos));
+        }
+        if (leaderRuns > 0) {
+            builds().forEach(build -> attempt(build.toString(), () -> killLeaders(build)));
         }
         System.out.println(table);
         Files.createDirectories(out.toAbsolutePath().getParent());
@@ -170,28 +180,59 @@ public final class FailoverTimes implements Callable<Integer> {
         return table.isComplete() ? 0 : 1;
     }
 
+    private void attempt(String what, Runnable measurement) {
+        try {
+            measurement.run();
+        } catch (RuntimeException | AssertionError e) {
+            // What was measured before is worth keeping; that the rest is missing must be seen.
+            e.printStackTrace();
+            table.remark(
+                    what + " broke off: " + e.toString().lines().findFirst().orElse(""));
+        }
+    }
+
+    private List<Build> builds() {
+        List<Build> builds = new ArrayList<>();
+        for (ControllerKind kind : kinds) {
+            builds.add(new Build(kind, null));
+            if (beside != null && kind == ControllerKind.OURS) {
+                builds.add(new Build(kind, beside.toAbsolutePath().normalize()));
+            }
+        }
+        return builds;
+    }
+
     private List<Group> groups() {
         List<Group> groups = new ArrayList<>();
-        for (ControllerKind kind : kinds) {
-            for (boolean agent : agents) {
-                for (Rule rule : rules) {
-                    groups.add(new Group(kind, agent, rule, null));
-                    if (beside != null && kind == ControllerKind.OURS) {
-                        groups.add(new Group(
-                                kind, agent, rule, beside.toAbsolutePath().normalize()));
-                    }
-                }
+        for (boolean agent : agents) {
+            for (Rule rule : rules) {
+                builds().forEach(build -> groups.add(new Group(build, agent, rule)));
             }
         }
         return groups;
     }
 
-    private void measure(Group group, long endNanos) throws Exception {
-        group.use();
+    private void killLeaders(Build build) {
+        build.use();
+        try (TestCluster cluster =
+                TestCluster.of("leader-loss").kind(build.kind()).brokers(0).prepare()) {
+            LeaderLoss loss = new LeaderLoss(cluster.controllers());
+            List<Long> timesMs = new ArrayList<>();
+            for (int run = 0; run < leaderRuns; run++) {
+                cluster.heal();
+                timesMs.add(loss.measureMs());
+            }
+            System.out.println(build + ", leader killed: " + timesMs);
+            table.addLeaderLosses(build.toString(), timesMs);
+        }
+    }
+
+    private void measure(Group group, long endNanos) {
+        group.build().use();
         boolean cuts = faults.stream().anyMatch(MeasuredFault::isCut);
         Map<MeasuredFault, List<Measured>> done = new EnumMap<>(MeasuredFault.class);
         TestCluster.Builder builder = TestCluster.of("failover-times")
-                .kind(group.kind())
+                .kind(group.build().kind())
                 .agents(group.agent() ? 2 : 0)
                 .brokerKey("allAckInSyncStateSet", Boolean.toString(group.rule() == Rule.ALL_ACK))
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
@@ -237,12 +278,14 @@ public final class FailoverTimes implements Callable<Integer> {
             awaitAcknowledged(cluster, producer);
             awaitAcknowledged(cluster, ordinary);
             failover.heal(120);
+            long afterLoadMs = failover.oldMaster().sinceStoreWasLoaded().toMillis();
             return new Measured(
                     pausedMs(ordinary, failover),
                     failover.noticedMs(),
                     failover.electedMs(),
                     pausedMs(producer, failover),
-                    failover.backInSetMs());
+                    failover.backInSetMs(),
+                    afterLoadMs <= failover.backInSetMs() ? afterLoadMs : -1);
         }
     }
 
@@ -270,7 +313,8 @@ public final class FailoverTimes implements Callable<Integer> {
                 -1,
                 -1,
                 pausedMs(producer, failover),
-                System.currentTimeMillis() - healedAtMs);
+                System.currentTimeMillis() - healedAtMs,
+                -1);
     }
 
     /** Waits for an acknowledgement of what is sent from now on. */

@@ -226,7 +226,11 @@ public final class AgentCore {
     }
 
     private void onAnswered(AgentEvent.Answered answered) {
-        Requests.Sent sent = search.isCurrent(answered.connection()) ? requests.take(answered.request()) : null;
+        if (!search.isCurrent(answered.connection())) {
+            search.onLateAnswer(answered.connection());
+            return;
+        }
+        Requests.Sent sent = requests.take(answered.request());
         if (sent == null) {
             return;
         }

@@ -40,6 +40,7 @@ final class LeaderSearch {
      */
     private long leftOpen = NO_CONNECTION;
 
+    private String leftAddress = "";
     private Standing standing = Standing.NONE;
     private long dueMs = Long.MAX_VALUE;
     private int dialsInRound;
@@ -191,6 +192,7 @@ final class LeaderSearch {
         sayLeaves("it " + NO_ANSWER);
         hangUpLeft();
         leftOpen = connection;
+        leftAddress = address;
         standing = Standing.NONE;
         dialNextOrPause();
     }
@@ -198,6 +200,20 @@ final class LeaderSearch {
     /** A leader has answered over the present connection, and so knows this broker by it. */
     void onAnswered() {
         hangUpLeft();
+    }
+
+    /**
+     * An answer has come over a connection that was given up. The leader that was left for its silence is not passed over any longer:
+     * it counts the time since the last heartbeat.
+     */
+    void onLateAnswer(long number) {
+        if (number != leftOpen || silentSinceMs.remove(leftAddress) == null) {
+            return;
+        }
+        if (standing == Standing.WAITING || standing == Standing.NONE) {
+            dialsInRound = 0;
+            moveTo(leftAddress, leftAddress + " answers again");
+        }
     }
 
     private void hangUpLeft() {

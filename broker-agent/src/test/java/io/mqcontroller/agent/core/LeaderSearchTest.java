@@ -175,6 +175,35 @@ class LeaderSearchTest {
         assertEquals(slow, agent.last(AgentAction.HangUp.class).connection());
     }
 
+    /** Passed over for as long as a frozen one, it would not hear of the broker within its timeout. */
+    @Test
+    void leaderThatAnswersLateIsAskedAgainAtOnce() {
+        AgentAction.Ask late = leaveSlowLeader();
+        anotherNamesTheLeader();
+        assertFalse(agent.did(AgentAction.Dial.class));
+
+        agent.answer(late, granted(view(2, 5, 8, 2), 0));
+        assertEquals(LEADER, agent.last(AgentAction.Dial.class).address());
+    }
+
+    @Test
+    void hintAtALeaderThatHasAnsweredLateIsFollowed() {
+        AgentAction.Ask late = leaveSlowLeader();
+        AgentAction.Dial other = agent.last(AgentAction.Dial.class);
+        agent.answer(late, granted(view(2, 5, 8, 2), 0));
+
+        agent.on(new AgentEvent.Greeted(other.connection(), false, LEADER));
+        assertEquals(LEADER, agent.last(AgentAction.Dial.class).address());
+    }
+
+    /** Returns the request that it has not answered. */
+    private AgentAction.Ask leaveSlowLeader() {
+        AgentAction.Ask heartbeat = agent.registered(view(2, 5, 8, 2)).ask(ControllerRequest.Heartbeat.class);
+        agent.answering = false;
+        agent.after(1_000);
+        return heartbeat;
+    }
+
     @Test
     void answerNotLeaderMovesToTheHint() {
         agent.registered(view(2, 5, 8, 2)).heartbeat();

@@ -22,7 +22,7 @@ final class FailoverTable {
      * Times in ms; -1: nobody was elected.
      *
      * @param ordinaryMs for which a producer as RocketMQ makes it got no acknowledgement
-     * @param afterLoadMs the part of {@code backInSetMs} after the old master had loaded its store; -1: it did not start anew
+     * @param afterLoadMs the part of {@code backInSetMs} after the old master had loaded its store; -1: no such load is known
      */
     record Measured(
             long ordinaryMs, long noticedMs, long electedMs, long pausedMs, long backInSetMs, long afterLoadMs) {}

@@ -14,6 +14,7 @@ import io.mqcontroller.it.process.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -278,14 +279,18 @@ public final class FailoverTimes implements Callable<Integer> {
             awaitAcknowledged(cluster, producer);
             awaitAcknowledged(cluster, ordinary);
             failover.heal(120);
-            long afterLoadMs = failover.oldMaster().sinceStoreWasLoaded().toMillis();
+            long afterLoadMs = failover.oldMaster()
+                    .sinceStoreWasLoaded()
+                    .map(Duration::toMillis)
+                    .filter(ms -> ms <= failover.backInSetMs())
+                    .orElse(-1L);
             return new Measured(
                     pausedMs(ordinary, failover),
                     failover.noticedMs(),
                     failover.electedMs(),
                     pausedMs(producer, failover),
                     failover.backInSetMs(),
-                    afterLoadMs <= failover.backInSetMs() ? afterLoadMs : -1);
+                    afterLoadMs);
         }
     }
 

@@ -162,13 +162,12 @@ public final class Broker implements AutoCloseable {
         return lastLogged(text).isPresent();
     }
 
-    /** How long ago it last loaded its store, if that was within a day. */
-    public Duration sinceStoreWasLoaded() {
+    /** How long ago it last loaded its store, within a day; empty under the launchers of releases that log elsewhere. */
+    public Optional<Duration> sinceStoreWasLoaded() {
         LocalTime now = LocalTime.now(ZoneId.systemDefault());
-        String line = lastLogged("message store recover end")
-                .orElseThrow(() -> new AssertionError("no store was loaded\n" + describe()));
-        Duration since = Duration.between(LocalTime.parse(line.substring(0, line.indexOf(' '))), now);
-        return since.isNegative() ? since.plusDays(1) : since;
+        return lastLogged("message store recover end")
+                .map(line -> Duration.between(LocalTime.parse(line.substring(0, line.indexOf(' '))), now))
+                .map(since -> since.isNegative() ? since.plusDays(1) : since);
     }
 
     private Optional<String> lastLogged(String text) {

@@ -53,6 +53,7 @@ public final class EndReport implements AutoCloseable {
                 false,
                 List.of());
         EndReport unsent = new EndReport(nothing, ControllerAccess.PLAIN);
+        unsent.send();
         ServerFrame answer = ServerFrame.newBuilder()
                 .setGroup(GroupReply.newBuilder()
                         .setGroup(GroupView.newBuilder().addReplicas(ReplicaView.getDefaultInstance())))
@@ -90,6 +91,10 @@ public final class EndReport implements AutoCloseable {
                 line.connection.send(request);
             }
         }
+    }
+
+    synchronized boolean isAnswered() {
+        return newest.getMasterEpoch() > 0;
     }
 
     /** Whether the broker is master by record, and another replica that has all messages could take its place. */

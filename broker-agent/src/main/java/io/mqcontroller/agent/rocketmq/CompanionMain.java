@@ -4,6 +4,7 @@ import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
 import io.mqcontroller.agent.companion.PortForwarder;
 import io.mqcontroller.agent.companion.Pulse;
+import io.mqcontroller.agent.companion.Rehearsal;
 import io.mqcontroller.agent.companion.StandstillWatch;
 import io.mqcontroller.agent.core.AddressPlacement;
 import io.mqcontroller.agent.runtime.Clock;
@@ -51,33 +52,41 @@ public final class CompanionMain {
         Pulse pulse = Pulse.open(memory);
         Files.delete(memory); // which both have open
         ProcessHandle broker = ProcessHandle.current().parent().orElseThrow();
-        Thread watch = new Thread(
+        Thread watch = start(
+                "standstill-watch",
                 new StandstillWatch(
-                        pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say),
-                "standstill-watch");
-        watch.setDaemon(true);
-        watch.start();
+                        pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say));
+        Thread rehearsal = start("rehearsal", new Rehearsal(newest::get, access::get, CompanionMain::say));
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
                     access.computeIfAbsent(each.login(), CompanionMain::accessBy);
                     newest.set(each);
                 })
                 .filter(last -> last.masterEpoch() > 0);
         watch.interrupt();
+        rehearsal.interrupt();
         if (will.isPresent()) {
             carryOut(will.get(), access.get(will.get().login()), Path.of(args[0]));
         }
     }
 
+    private static Thread start(String name, Runnable work) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
     private static void carryOut(LastWill will, ControllerAccess access, Path processFile)
             throws IOException, InterruptedException {
-        say("broker " + will.brokerId() + " of " + will.brokerName() + ", master under epoch " + will.masterEpoch()
-                + ", has ended");
-        tellRoleIsOver(will);
         long beganNanos = System.nanoTime();
         boolean relays = will.port().relayMs() > 0;
         Optional<PortForwarder> port = Optional.empty();
         Optional<String> master = Optional.empty();
         try (EndReport report = new EndReport(will, access)) {
+            report.send(); // first, for the election waits for it
+            say("broker " + will.brokerId() + " of " + will.brokerName() + ", master under epoch " + will.masterEpoch()
+                    + ", has ended");
+            tellRoleIsOver(will);
             for (long turn = 0;
                     Clock.msSince(beganNanos)
                             < (master.isEmpty() ? GIVE_UP_MS : will.port().relayMs());

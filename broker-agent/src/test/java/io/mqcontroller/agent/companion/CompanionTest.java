@@ -127,13 +127,13 @@ class CompanionTest {
         }
     }
 
-    private static LastWill ofMaster(int port) {
+    static LastWill ofMaster(int port, String... controllers) {
         return new LastWill(
                 "DefaultCluster",
                 "broker-a",
                 1,
                 1,
-                List.of(),
+                List.of(controllers),
                 new LastWill.Login(false, Map.of(), Optional.empty()),
                 new LastWill.Port("127.0.0.1", port, "127.0.0.1:" + port, 60_000),
                 List.of(),

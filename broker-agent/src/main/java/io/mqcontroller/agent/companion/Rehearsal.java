@@ -1,0 +1,59 @@
+package io.mqcontroller.agent.companion;
+
+import io.mqcontroller.agent.companion.LastWill.Login;
+import io.mqcontroller.agent.runtime.ControllerAccess;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Asks the controllers for the group once while the broker lives. The first connection of a JVM takes longer than a whole election,
+ * with TLS several times as long; it must not be the one that tells of the broker's end.
+ */
+public final class Rehearsal implements Runnable {
+    private static final long PAUSE_MS = 1_000;
+    private static final long TRY_AGAIN_MS = 30_000;
+
+    private final Supplier<LastWill> will;
+    private final Function<Login, ControllerAccess> access;
+    private final Consumer<String> log;
+
+    /** @param will the newest one; null: none has come yet */
+    public Rehearsal(Supplier<LastWill> will, Function<Login, ControllerAccess> access, Consumer<String> log) {
+        this.will = will;
+        this.access = access;
+        this.log = log;
+    }
+
+    /** Until a controller has answered, or it is interrupted. */
+    @Override
+    public void run() {
+        try {
+            while (!isAnswered(awaitMaster())) {
+                Thread.sleep(TRY_AGAIN_MS);
+            }
+            log.accept("the controllers answer, and will be told if the broker ends");
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns a while after the broker became master: until then its switch needs the processor. */
+    private LastWill awaitMaster() throws InterruptedException {
+        while (true) {
+            LastWill now = will.get();
+            Thread.sleep(PAUSE_MS);
+            if (now != null && now.masterEpoch() > 0) {
+                return now;
+            }
+        }
+    }
+
+    private boolean isAnswered(LastWill master) throws InterruptedException {
+        try (EndReport report = new EndReport(master, access.apply(master.login()))) {
+            report.ask();
+            Thread.sleep(PAUSE_MS);
+            return report.isAnswered();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.mqcontroller.agent.companion;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.runtime.FakeController;
+import io.mqcontroller.proto.controller.ClientFrame.KindCase;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class RehearsalTest {
+    @Test
+    @Timeout(120)
+    void theControllersAreAskedAndToldOfNoEnd() throws IOException {
+        try (FakeController controller = new FakeController()) {
+            controller.record(1, 1, List.of(1L, 2L));
+            LastWill will = CompanionTest.ofMaster(0, controller.address());
+            List<String> said = new ArrayList<>();
+
+            new Rehearsal(() -> will, login -> ControllerAccess.PLAIN, said::add).run();
+
+            assertEquals(List.of("the controllers answer, and will be told if the broker ends"), said);
+            assertFalse(controller.requests(KindCase.GROUP).isEmpty());
+            assertEquals(List.of(), controller.requests(KindCase.BROKER_ENDED));
+        }
+    }
+}

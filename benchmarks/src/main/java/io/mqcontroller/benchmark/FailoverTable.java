@@ -19,7 +19,7 @@ final class FailoverTable {
     private final StringBuilder remarks = new StringBuilder();
 
     /**
-     * Times in ms; -1: nobody was elected.
+     * Times in ms; -1: nobody was elected, or it was not measured.
      *
      * @param ordinaryMs for which a producer as RocketMQ makes it got no acknowledgement
      * @param afterLoadMs the part of {@code backInSetMs} after the old master had loaded its store; -1: no such load is known

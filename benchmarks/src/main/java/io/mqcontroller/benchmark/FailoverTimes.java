@@ -91,6 +91,13 @@ public final class FailoverTimes implements Callable<Integer> {
     private List<MeasuredFault> faults;
 
     @Option(
+            names = "--no-client-after",
+            split = ",",
+            paramLabel = "FAULT",
+            description = "Faults after which RocketMQ's client is not waited for, which may take 30 s a run.")
+    private List<MeasuredFault> withoutClient = List.of();
+
+    @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
             description = "A key of the brokers' configuration; may be repeated.")
@@ -262,7 +269,7 @@ public final class FailoverTimes implements Callable<Integer> {
         }
     }
 
-    private static Measured failOver(
+    private Measured failOver(
             TestCluster cluster, String nameServer, MeasuredFault kind, MasterFault fault, int run) {
         String prefix = fault.label() + "-" + run;
         try (ClientProcess producer = ClientProcess.producer(
@@ -277,7 +284,10 @@ public final class FailoverTimes implements Callable<Integer> {
             }
             failover.awaitElection(60);
             awaitAcknowledged(cluster, producer);
-            awaitAcknowledged(cluster, ordinary);
+            boolean withClient = !withoutClient.contains(kind);
+            if (withClient) {
+                awaitAcknowledged(cluster, ordinary);
+            }
             failover.heal(120);
             long afterLoadMs = failover.oldMaster()
                     .sinceStoreWasLoaded()
@@ -285,7 +295,7 @@ public final class FailoverTimes implements Callable<Integer> {
                     .filter(ms -> ms <= failover.backInSetMs())
                     .orElse(-1L);
             return new Measured(
-                    pausedMs(ordinary, failover),
+                    withClient ? pausedMs(ordinary, failover) : -1,
                     failover.noticedMs(),
                     failover.electedMs(),
                     pausedMs(producer, failover),

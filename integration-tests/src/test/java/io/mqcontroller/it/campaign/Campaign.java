@@ -119,6 +119,9 @@ final class Campaign {
                     + againstTheRule.get(0));
         }
         check(group.name() + ": all replicas hold the same", () -> awaitEqualLogs(number));
+        if (group.allHaveAgents()) {
+            check(group.name() + ": all replicas know the newest epoch", () -> awaitEqualEpochs(number));
+        }
         return new GroupOutcome(group, ofGroup.acknowledged(), lost.size(), bothAtOnce, ofGroup.longestSilenceMs());
     }
 
@@ -126,6 +129,17 @@ final class Campaign {
         Broker master = cluster.master(number);
         cluster.otherBrokers(number, master)
                 .forEach(slave -> cluster.groups().get(number).awaitSameLog(slave, master, 60));
+    }
+
+    /** A slave that files messages under an older epoch than its master may cut them off when it connects anew. */
+    private void awaitEqualEpochs(int number) {
+        cluster.groups()
+                .get(number)
+                .await(
+                        "the epoch files end alike",
+                        20,
+                        () -> cluster.brokers(number).stream().map(Broker::lastEpoch).distinct().toList(),
+                        ends -> ends.size() == 1);
     }
 
     private void checkConsumers() {

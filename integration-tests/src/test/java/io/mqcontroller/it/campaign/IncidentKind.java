@@ -1,5 +1,7 @@
 package io.mqcontroller.it.campaign;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.controller.ControllerNode;
@@ -167,6 +169,19 @@ enum IncidentKind {
         List<Broker> all = cluster.brokers(incident.group());
         all.forEach(broker -> broker.process().kill());
         return () -> all.forEach(Broker::start);
+    }),
+    /** The master goes on first, so that it is elected again, under a new epoch, while its slaves are still connected. */
+    ALL_BROKERS_FROZEN(Lane.BROKERS, (cluster, incident) -> {
+        Broker master = cluster.master(incident.group());
+        List<Broker> slaves = cluster.otherBrokers(incident.group(), master);
+        slaves.forEach(Fault.FROZEN::strike);
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
+        Fault.FROZEN.strike(master);
+        return () -> {
+            Fault.FROZEN.heal(master);
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
+            slaves.forEach(Fault.FROZEN::heal);
+        };
     }),
     MASTER_UPGRADED(Lane.BROKERS, (cluster, incident) -> {
         Broker master = cluster.master(incident.group());

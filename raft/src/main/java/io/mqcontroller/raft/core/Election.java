@@ -8,6 +8,12 @@ import java.util.TreeSet;
 final class Election {
     private final Member member;
     private final ReadIndex reads;
+    /**
+     * This learner was asked for its vote by a member with an older log, which holds a promotion that a later leader never
+     * had. That member may need the vote, and all other voters that member's: then only this one can win. It hands over
+     * as soon as a majority has its log.
+     */
+    private boolean learnerIsNeeded;
 
     Election(Member member, ReadIndex reads) {
         this.member = member;
@@ -27,7 +33,7 @@ final class Election {
         } else if (member.hard.isRecovering()) {
             // A recovering member may have voted in any term, and its log lacks entries that it acknowledged.
             return;
-        } else if (member.mayCampaign() && isDue()) {
+        } else if ((member.mayCampaign() || learnerIsNeeded) && isDue()) {
             campaign();
         } else {
             askAgain();
@@ -153,11 +159,10 @@ final class Election {
     }
 
     void onPreVote(NodeId from, Message.PreVote request) {
-        boolean granted = request.term() > member.term()
-                && !member.hard.isRecovering()
-                && member.mayVote()
-                && !hearsLeader()
-                && request.lastEntry().isAtLeastAsUpToDateAs(member.log.last());
+        boolean isFree =
+                request.term() > member.term() && !member.hard.isRecovering() && member.mayVote() && !hearsLeader();
+        boolean granted = isFree && request.lastEntry().isAtLeastAsUpToDateAs(member.log.last());
+        learnerIsNeeded |= isFree && !granted && member.isLearner();
         long term = granted ? request.term() : member.term();
         member.sendDurably(from, new Message.PreVoteReply(term, granted));
     }
@@ -259,6 +264,7 @@ final class Election {
         }
         follower.heardMs = member.nowMs;
         follower.leaderGone = false;
+        learnerIsNeeded = false;
         member.leaderHeardMs = member.nowMs;
         follower.electionDeadlineMs = member.randomElectionDeadlineMs();
         return follower;
@@ -299,6 +305,7 @@ final class Election {
             leader.uncommittedBytes += RaftLog.sizeOf(member.log.entryAt(index));
         }
         member.role = leader;
+        learnerIsNeeded = false;
         member.roleChanged(cause);
         // §8: only an entry of its own tells a new leader what is committed.
         member.append(leader, EntryKind.LEADER_START, ProposalId.NONE, Bytes.EMPTY);

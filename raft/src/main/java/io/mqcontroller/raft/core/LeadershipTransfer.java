@@ -40,8 +40,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Hands over the leadership of a removed leader. It steps down as soon as another member takes over, or when none
-     * does in time.
+     * Hands over the leadership of a leader that is no voter. It steps down as soon as another member takes over, or
+     * when none does in time.
      */
     void handOverForGood(Role.Leader leader) {
         if (leader.handover.isPresent()) {
@@ -52,7 +52,8 @@ final class LeadershipTransfer {
         if (target.isPresent()) {
             begin(leader, target.get());
         } else {
-            election.becomeFollower(member.term(), Optional.empty(), "removed from the cluster");
+            String cause = member.isLearner() ? "a learner does not stay leader" : "removed from the cluster";
+            election.becomeFollower(member.term(), Optional.empty(), cause);
         }
     }
 

@@ -122,6 +122,10 @@ final class Member {
         return isVoterOf(configuration());
     }
 
+    boolean isLearner() {
+        return !isVoter() && configuration().includes(self(), incarnation);
+    }
+
     private boolean isVoterOf(Configuration some) {
         return some.isVoter(self()) && some.includes(self(), incarnation);
     }

@@ -388,6 +388,34 @@ class MembershipTest {
                 sentTo(member.sync(), C, Message.VoteReply.class).toList());
     }
 
+    /** c began to promote d in term 1. b knew nothing of it, led term 2, reached d alone, and is gone. */
+    @Test
+    void aLearnerWhoseLogIsInTheWayOfAnElectionLeadsAndHandsOver() {
+        RecoveredState joining =
+                new RecoveredState(HardState.INITIAL, Optional.empty(), Bytes.EMPTY, List.of(), STORE_OF_D);
+        TestMember member = TestMember.with(TestMember.settings(D), joining);
+        List<Entry> log = new ArrayList<>(TestMember.sameTerm(1, 1));
+        log.add(configurationEntry(log.get(0), 1, ABC.withLearner(NEW)));
+        log.add(Entry.create(
+                log.get(1).chain(), new LogPosition(2, 3), EntryKind.LEADER_START, ProposalId.NONE, Bytes.EMPTY));
+        member.receive(B, TestMember.append(2, log, 0, 2, 0));
+        member.sync();
+        Message.PreVote ofC = new Message.PreVote(3, new LogPosition(1, 3));
+
+        member.receive(C, ofC);
+        assertEquals(RoleName.FOLLOWER, member.timeOut().core.status().role(), "it was asked while b still led");
+
+        member.receive(C, ofC);
+        member.tickAfter(10);
+        member.receive(C, new Message.PreVoteReply(3, true));
+        assertEquals(RoleName.PRE_CANDIDATE, member.core.status().role(), "its own vote does not count");
+
+        settle(member.elect(A, C), A, C);
+        assertEquals(1, member.sentTo(A, Message.TimeoutNow.class).count());
+        member.receive(A, new Message.RequestVote(4, new LogPosition(3, 4), true));
+        assertEquals(RoleName.FOLLOWER, member.timeOut().core.status().role(), "it is needed no more");
+    }
+
     @Test
     void aRemovedMemberIsNotListenedToWhenItAsksForVotes() {
         TestMember member = leaderWithLearner();

@@ -15,8 +15,8 @@ import java.util.Set;
 
 /**
  * R7: the members change one step at a time, each committed before the next begins, and each such that every majority
- * before meets every majority after it (§6). Only voters take part: learners and strangers ask for no votes, and a
- * member whose store was made to join votes only once a configuration names it.
+ * before meets every majority after it (§6). Only voters take part: strangers ask for no votes, nor learners whose
+ * promotion nobody began, and a member whose store was made to join votes only once a configuration names it.
  */
 public final class OneChangeAtATime implements Invariant {
     /** A learner that is let vote has all but the last few entries: more than any plan sends at once. */
@@ -28,6 +28,7 @@ public final class OneChangeAtATime implements Invariant {
     private final Configuration first;
     private final Map<Member, Placed> newest = new HashMap<>();
     private final Set<NodeId> everNamed = new HashSet<>();
+    private final Set<NodeId> everVoters = new HashSet<>();
     private Placed committed;
 
     public OneChangeAtATime(List<? extends Member> members, Configuration first) {
@@ -49,6 +50,7 @@ public final class OneChangeAtATime implements Invariant {
     private void remember(Member member) {
         Configuration now = member.status().configuration();
         newest.put(member, new Placed(member.status().configurationIndex(), now));
+        everVoters.addAll(now.voters());
         if (now.isMember(member.id())) {
             everNamed.add(member.id());
         }
@@ -114,7 +116,8 @@ public final class OneChangeAtATime implements Invariant {
     private void onSent(Member member, Message message) {
         boolean asks = message instanceof Message.PreVote || message instanceof Message.RequestVote;
         boolean maybeNeeded =
-                member.status().configurationIndex() > member.status().commitIndex();
+                member.status().configurationIndex() > member.status().commitIndex()
+                || member.status().configuration().isMember(member.id()) && everVoters.contains(member.id());
         if (asks && !maybeNeeded && !member.status().configuration().isVoter(member.id())) {
             throw new InvariantViolation(
                     getClass(),

@@ -114,8 +114,8 @@ InitFigure8 == \E a, b \in Server :
 (* happening, which this specification lets happen at any time.                                                              *)
 
 \* The term may be any later one: another member's message may have brought this one there before.
+\* It need not be a voter: a member that is being removed may stand, and so may a learner.
 BecomeCandidate(s) == \E t \in (term[s] + 1)..MaxTerm :
-    /\ s \in Configuration(log[s]).voters \cup Configuration(log[s]).outgoing
     /\ term' = [term EXCEPT ![s] = t]
     /\ vote' = [vote EXCEPT ![s] = s]
     /\ role' = [role EXCEPT ![s] = "candidate"]

@@ -84,6 +84,8 @@ final class Course {
         runUntil("all members are at rest in the same state", this::atRest, deadlines.restUs(largestSnapshotBytes()));
         simulation.invariants().atEnd(members());
         requireFewTermsSince(term);
+        // A leader that was too busy to hear its disk in time takes it for slow, and hands over, for a while.
+        runUntil("no disk counts as slow", this::noneIsImpaired, 2 * CALM_TIMEOUTS * unitUs);
         staysAtRest(3 * unitUs, CALM_TIMEOUTS * unitUs);
     }
 
@@ -177,6 +179,10 @@ final class Course {
 
     private boolean hasReadyLeader() {
         return simulation.leader().filter(node -> node.status().ready()).isPresent();
+    }
+
+    private boolean noneIsImpaired() {
+        return hasReadyLeader() && members().stream().noneMatch(node -> node.status().health().impaired());
     }
 
     private boolean atRest() {

@@ -199,7 +199,10 @@ final class SimNode implements Member, SimDisk.Owner {
         if (simulation.lostDisks().takePlace() && running && !storeNumbers.admits(from, hello)) {
             SimNode sender = simulation.node(from);
             int ofLife = sender.life;
-            simulation.carry(id(), from, () -> sender.onRefused(ofLife));
+            // The connection of an earlier store has ended with its process.
+            if (hello.equals(sender.storeNumbers.hello())) {
+                simulation.carry(id(), from, () -> sender.onRefused(ofLife));
+            }
             return;
         }
         deliver(new Event.Received(from, message));

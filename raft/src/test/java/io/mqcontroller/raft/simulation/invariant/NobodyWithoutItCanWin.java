@@ -51,9 +51,12 @@ public final class NobodyWithoutItCanWin implements Invariant {
         Configuration own = candidate.status().configuration();
         boolean maybeNeeded =
                 candidate.status().configurationIndex() > candidate.status().commitIndex();
-        LogPosition last = candidate.store().durableLast();
+        // A snapshot is in the store before the member learns of it, and of the configuration in it.
+        LogPosition known = candidate.status().last();
+        LogPosition durable = candidate.store().durableLast();
+        LogPosition last = known.isAtLeastAsUpToDateAs(durable) ? durable : known;
         return votes(candidate)
-                && (maybeNeeded || own.isVoter(candidate.id()))
+                && (maybeNeeded || own.isMember(candidate.id()))
                 && isMajority(own.voters(), last)
                 && (!own.isJoint() || isMajority(own.outgoing(), last));
     }

@@ -8,7 +8,6 @@ import io.mqcontroller.it.remoting.Answer;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -41,7 +40,7 @@ public final class Crowd implements AutoCloseable {
     private final ControllerCluster controllers;
     private final List<String> names;
     private final ControllerClient leader;
-    private final List<Heart> hearts = new ArrayList<>();
+    private final Queue<Heart> hearts = new ConcurrentLinkedQueue<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger beats = new AtomicInteger();
     private final Thread heartbeats = new Thread(this::beat, "crowd-heartbeats");
@@ -84,6 +83,8 @@ public final class Crowd implements AutoCloseable {
                 expectDone(leader.register(CLUSTER, group, id, addressOf(group, id)));
             }
         }
+        // At once: a controller closes connections that stay silent until the last one is made.
+        heartbeats.start();
         for (String group : names) {
             for (long id : BOTH) {
                 for (ControllerNode controller : controllers.nodes()) {
@@ -91,7 +92,6 @@ public final class Crowd implements AutoCloseable {
                 }
             }
         }
-        heartbeats.start();
         awaitGroups("all are alive", view -> view.alive().equals(BOTH));
         for (String group : names) {
             // Refused where the controllers have elected somebody by themselves.

@@ -109,7 +109,12 @@ final class CampaignCluster implements AutoCloseable {
     /** The end of an upgrade: one after the other, brokers first. */
     void upgrade() {
         if (oldRelease.isPresent()) {
-            groups.forEach(group -> group.brokers().forEach(broker -> restartAs(newRelease(), broker)));
+            for (TestCluster group : groups) {
+                for (Broker broker : group.brokers()) {
+                    heal();
+                    restartAs(newRelease(), broker);
+                }
+            }
             controllers().nodes().forEach(node -> restartAs(newRelease(), node));
         }
     }

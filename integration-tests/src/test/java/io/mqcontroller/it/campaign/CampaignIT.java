@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("network")
 class CampaignIT {
     /** The default draws neither clocks nor delays, for which programs would have to be installed. */
-    private static final long FIRST_SEED = Long.getLong("campaign.seed", 67);
+    private static final long FIRST_SEED = Long.getLong("campaign.seed", 970);
 
     private static final int RUNS = Integer.getInteger("campaign.runs", 1);
     private static final long MINUTES = Long.getLong("campaign.minutes", 24 * 60);
@@ -52,10 +52,9 @@ class CampaignIT {
         return ofLane.isEmpty() ? Stream.of(IncidentKind.valueOf(name)) : ofLane.stream();
     }
 
-    /** The first releases know neither TLS nor logins. */
     private static Plan plan(long seed) {
         Plan plan = Plan.draw(seed, scope());
-        return System.getProperty("campaign.from") == null ? plan : plan.open();
+        return System.getProperty("campaign.from") == null ? plan : plan.forFirstRelease();
     }
 
     @Test

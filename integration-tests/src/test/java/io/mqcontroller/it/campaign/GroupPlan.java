@@ -73,6 +73,11 @@ record GroupPlan(
                 quickHeartbeats);
     }
 
+    /** The same brokers, new, without tiered storage and quick heartbeats. */
+    GroupPlan ordinary() {
+        return new GroupPlan(name, replicas, allAck, outOfSyncMs, false, false, false, false);
+    }
+
     /** Only then two never acknowledge at the same time. */
     boolean allHaveAgents() {
         return replicas.stream().allMatch(ReplicaPlan::agent);

@@ -111,9 +111,9 @@ record Plan(long seed, int controllers, boolean closed, List<GroupPlan> groups, 
         return groups.stream().filter(wanted).map(GroupPlan::name).collect(Collectors.toSet());
     }
 
-    /** The same without TLS and logins. */
-    Plan open() {
-        return new Plan(seed, controllers, false, groups, incidents);
+    /** The same without what the first release does not know, or fails at by itself. */
+    Plan forFirstRelease() {
+        return new Plan(seed, controllers, false, groups.stream().map(GroupPlan::ordinary).toList(), incidents);
     }
 
     /** The same with these incidents only. */

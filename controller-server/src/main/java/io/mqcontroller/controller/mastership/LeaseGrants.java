@@ -108,7 +108,7 @@ public final class LeaseGrants {
      * an election then waits.
      */
     public AckRule ruleCountedOn(BrokerGroup group, BrokerId id) {
-        boolean weaker = group.isMaster(id) && leases.table().isHeldWeakly(group, clock.nowMs());
+        boolean weaker = group.isMaster(id) && leases.table().isHeldWeaklyThroughout(group, clock.nowMs());
         return weaker ? AckRule.WEAKER : AckRule.ALL_IN_SYNC;
     }
 }

@@ -49,10 +49,10 @@ public final class LeaseTable {
     /** Grants the recorded master a lease of this length, for a heartbeat that was taken in now. */
     public void grant(BrokerGroup group, AckRule rule, LeaseSettings length, long nowMs) {
         Lease lease = underEpochOf(group);
-        long untilMs = nowMs + length.countedMs();
-        lease.untilMs = Math.max(lease.untilMs, untilMs);
+        lease.untilMs = Math.max(lease.untilMs, nowMs + length.countedMs());
         if (rule == AckRule.WEAKER) {
-            lease.weakerUntilMs = Math.max(lease.weakerUntilMs, untilMs);
+            // The master goes by this rule also for the rest of a longer lease from before.
+            lease.weakerUntilMs = lease.untilMs;
         }
     }
 
@@ -109,6 +109,11 @@ public final class LeaseTable {
     public boolean isHeldWeakly(BrokerGroup group, long nowMs) {
         Lease lease = leases.get(group.key());
         return lease != null && group.isMaster(lease.holder) && lease.weakerUntilMs > nowMs;
+    }
+
+    /** Whether it may do so for as long as any of its leases runs. */
+    public boolean isHeldWeaklyThroughout(BrokerGroup group, long nowMs) {
+        return isHeldWeakly(group, nowMs) && leases.get(group.key()).weakerUntilMs == heldUntilMs(group.key());
     }
 
     /** Until when a master other than {@code winner} may be taking writes; {@link #NEVER} if there is none. */

@@ -12,7 +12,10 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
+import io.mqcontroller.controller.mastership.LeaseSettings;
+import io.mqcontroller.controller.mastership.LeaseTable;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.raft.node.ReadResult;
 import java.util.List;
@@ -31,6 +34,33 @@ class LeaseTest extends LeaseScenario {
         assertEquals("ha-" + slave.broker.address, answer.view().haAddresses().get(slave.id()));
         assertEquals(0, slave.beat().value().leaseMs());
         assertEquals(List.of(), refusals(), "a slave asks for none");
+    }
+
+    /** The master would use it for all of the lease that it got under the stronger one, for which no election waits. */
+    @Test
+    void aRefusedHeartbeatDoesNotBringTheWeakerRuleBack() {
+        pair(AckRule.WEAKER);
+        master.beat();
+        master.rule = AckRule.ALL_IN_SYNC;
+        agents.pass(LEASE_MS / 2);
+        master.beat();
+        master.rule = AckRule.WEAKER;
+        master.unfit = "the disk is full";
+        LeaseAnswer answer = master.beat().value();
+        assertEquals(0, answer.leaseMs());
+        assertEquals(AckRule.ALL_IN_SYNC, answer.ackRule());
+    }
+
+    /** As after masterLeaseMillis was lowered: the master keeps the longer lease, whichever rule it goes by. */
+    @Test
+    void aShortLeaseUnderTheWeakerRuleWeakensALongerOneThatStillRuns() {
+        pair(AckRule.ALL_IN_SYNC);
+        BrokerGroup group = h.group("g");
+        LeaseSettings longer = new LeaseSettings(5_000);
+        LeaseTable leases = new LeaseTable();
+        leases.grant(group, AckRule.ALL_IN_SYNC, longer, 0);
+        leases.grant(group, AckRule.WEAKER, new LeaseSettings(1_000), 100);
+        assertEquals(longer.countedMs(), leases.heldWeaklyAgainstUntilMs(group.key(), slave.id()));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.rocketmq.log.SlaveLogPreparation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import org.apache.rocketmq.common.utils.NetworkUtil;
@@ -22,7 +24,10 @@ import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 class FullDiskHaClient extends AutoSwitchHAClient {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
+    private final DefaultMessageStore store;
     private final SlaveLogPreparation preparation;
+    /** Where the log ended before the handshake, in which RocketMQ may cut it. */
+    private long endBeforeHandshake;
 
     FullDiskHaClient(
             AutoSwitchHAService service,
@@ -32,6 +37,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
             SlaveLogPreparation preparation)
             throws IOException {
         super(service, store, epochs, brokerId);
+        this.store = store;
         this.preparation = preparation;
     }
 
@@ -52,8 +58,19 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     @Override
     public void changeCurrentState(HAConnectionState state) {
         super.changeCurrentState(state);
-        if (state == HAConnectionState.TRANSFER) {
+        if (state == HAConnectionState.HANDSHAKE) {
+            endBeforeHandshake = store.getMaxPhyOffset();
+        } else if (state == HAConnectionState.TRANSFER) {
+            eraseWhatWasCut();
             StoreInternals.makeReportDue(this);
+        }
+    }
+
+    private void eraseWhatWasCut() {
+        try {
+            LogEraser.eraseUpTo(store, endBeforeHandshake);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.netty.handler.ssl.SslContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -103,7 +104,9 @@ final class StoreInternals {
             dispatching.shutdown();
             skipTo.invoke(dispatching, reached);
         }
+        long formerEnd = store.getMaxPhyOffset();
         store.truncateDirtyFiles(end);
+        LogEraser.eraseUpTo(store, formerEnd);
     }
 
     private static CountDownLatch2 napOf(ServiceThread thread) {

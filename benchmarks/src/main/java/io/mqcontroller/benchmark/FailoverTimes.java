@@ -269,8 +269,7 @@ public final class FailoverTimes implements Callable<Integer> {
         }
     }
 
-    private Measured failOver(
-            TestCluster cluster, String nameServer, MeasuredFault kind, MasterFault fault, int run) {
+    private Measured failOver(TestCluster cluster, String nameServer, MeasuredFault kind, MasterFault fault, int run) {
         String prefix = fault.label() + "-" + run;
         try (ClientProcess producer = ClientProcess.producer(
                         cluster.folder(), nameServer, TOPIC, prefix, RATE_PER_S, SEND_TIMEOUT_MS);

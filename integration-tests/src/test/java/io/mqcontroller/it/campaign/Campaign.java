@@ -138,7 +138,10 @@ final class Campaign {
                 .await(
                         "the epoch files end alike",
                         20,
-                        () -> cluster.brokers(number).stream().map(Broker::lastEpoch).distinct().toList(),
+                        () -> cluster.brokers(number).stream()
+                                .map(Broker::lastEpoch)
+                                .distinct()
+                                .toList(),
                         ends -> ends.size() == 1);
     }
 

@@ -1,7 +1,5 @@
 package io.mqcontroller.it.campaign;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.TimeUnit;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.controller.ControllerNode;
@@ -12,6 +10,8 @@ import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Everything that a campaign does to a cluster. */
 enum IncidentKind {

@@ -113,7 +113,12 @@ record Plan(long seed, int controllers, boolean closed, List<GroupPlan> groups, 
 
     /** The same without what the first release does not know, or fails at by itself. */
     Plan forFirstRelease() {
-        return new Plan(seed, controllers, false, groups.stream().map(GroupPlan::ordinary).toList(), incidents);
+        return new Plan(
+                seed,
+                controllers,
+                false,
+                groups.stream().map(GroupPlan::ordinary).toList(),
+                incidents);
     }
 
     /** The same with these incidents only. */

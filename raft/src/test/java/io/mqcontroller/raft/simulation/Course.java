@@ -182,7 +182,8 @@ final class Course {
     }
 
     private boolean noneIsImpaired() {
-        return hasReadyLeader() && members().stream().noneMatch(node -> node.status().health().impaired());
+        return hasReadyLeader()
+                && members().stream().noneMatch(node -> node.status().health().impaired());
     }
 
     private boolean atRest() {

@@ -117,7 +117,7 @@ public final class OneChangeAtATime implements Invariant {
         boolean asks = message instanceof Message.PreVote || message instanceof Message.RequestVote;
         boolean maybeNeeded =
                 member.status().configurationIndex() > member.status().commitIndex()
-                || member.status().configuration().isMember(member.id()) && everVoters.contains(member.id());
+                        || member.status().configuration().isMember(member.id()) && everVoters.contains(member.id());
         if (asks && !maybeNeeded && !member.status().configuration().isVoter(member.id())) {
             throw new InvariantViolation(
                     getClass(),

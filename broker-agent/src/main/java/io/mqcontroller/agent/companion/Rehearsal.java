@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks the controllers for the group once while the broker lives. The first connection of a JVM takes longer than a whole election,
- * with TLS several times as long; it must not be the one that tells of the broker's end.
+ * Asks the controllers for the group once while the broker lives. The first connection of a JVM takes longer than a whole election;
+ * it must not be the one that tells of the broker's end.
  */
 public final class Rehearsal implements Runnable {
     private static final long PAUSE_MS = 1_000;

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * R7: the members change one step at a time, each committed before the next begins, and each such that every majority
- * before meets every majority after it (§6). Only voters take part: strangers ask for no votes, nor learners whose
+ * before meets every majority after it (§6). Only voters count: strangers ask for no votes, nor learners whose
  * promotion nobody began, and a member whose store was made to join votes only once a configuration names it.
  */
 public final class OneChangeAtATime implements Invariant {

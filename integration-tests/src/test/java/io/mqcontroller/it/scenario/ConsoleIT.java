@@ -130,7 +130,11 @@ class ConsoleIT {
         try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 2)) {
             await("the group is shown", () -> browser.text("#canvas"), rows -> rows.contains(group.name()));
             pressEnterOn("#show-machines");
-            await("the machine is there", () -> browser.text("#machine-rows"), rows -> rows.startsWith("127.0.0.1"));
+            // The question is made once, of what the page knows by then.
+            await(
+                    "the machine is there, with a master and all three replicas",
+                    () -> browser.text("#machine-rows"),
+                    rows -> rows.matches("(?s)127\\.0\\.0\\.1\\s+[12]\\s+3\\s.*"));
             pressEnterOn("[data-action='drain-machine-127.0.0.1']");
             await(
                     "what may happen is said",

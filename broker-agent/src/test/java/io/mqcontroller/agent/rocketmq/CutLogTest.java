@@ -1,27 +1,12 @@
 package io.mqcontroller.agent.rocketmq;
 
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("stores")
-class CutLogTest {
-    @TempDir
-    private Path folder;
-
-    private final Map<String, StoreReplica> replicas = new HashMap<>();
-
-    @AfterEach
-    void close() {
-        replicas.values().parallelStream().forEach(StoreReplica::close);
-    }
-
+class CutLogTest extends StoreScenario {
     /** The messages have one size, so one that was cut off begins where the last one ends that was copied over them. */
     @ParameterizedTest(name = "cut by RocketMQ itself: {0}")
     @ValueSource(booleans = {false, true})

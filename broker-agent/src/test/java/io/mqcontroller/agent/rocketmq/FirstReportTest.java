@@ -1,28 +1,13 @@
 package io.mqcontroller.agent.rocketmq;
 
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("stores")
-class FirstReportTest {
+class FirstReportTest extends StoreScenario {
     private static final int HOUR_MS = 3_600_000;
-
-    @TempDir
-    private Path folder;
-
-    private final Map<String, StoreReplica> replicas = new HashMap<>();
-
-    @AfterEach
-    void close() {
-        replicas.values().parallelStream().forEach(StoreReplica::close);
-    }
 
     /** The master sends nothing before it has heard that; heartbeats, which would tell it too, come once an hour here. */
     @Test

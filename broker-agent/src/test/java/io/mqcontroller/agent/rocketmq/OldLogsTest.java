@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,19 +14,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.ha.HAConnection;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a pair of replicas that wrote their logs before there were controllers. */
 @Tag("stores")
-class OldLogsTest {
-    @TempDir
-    private Path folder;
-
-    private final Map<String, StoreReplica> replicas = new HashMap<>();
+class OldLogsTest extends StoreScenario {
     private StoreReplica master;
     private StoreReplica slave;
 
@@ -41,11 +34,6 @@ class OldLogsTest {
         slave.copyOf(master);
         master.open().write("alone", 300);
         slave.open();
-    }
-
-    @AfterEach
-    void close() {
-        replicas.values().parallelStream().forEach(StoreReplica::close);
     }
 
     @Test

@@ -67,6 +67,13 @@ class MembershipTest {
         return member;
     }
 
+    /** d, with an empty store that was made to join. */
+    private static TestMember joiningMember() {
+        RecoveredState joining =
+                new RecoveredState(HardState.INITIAL, Optional.empty(), Bytes.EMPTY, List.of(), STORE_OF_D);
+        return TestMember.with(TestMember.settings(D), joining);
+    }
+
     private static Entry configurationEntry(Entry previous, long term, Configuration configuration) {
         return Entry.create(
                 previous.chain(),
@@ -373,9 +380,7 @@ class MembershipTest {
     /** An election may depend on a member that does not know yet that it votes. */
     @Test
     void aLearnerVotesButDoesNotAskForVotes() {
-        RecoveredState joining =
-                new RecoveredState(HardState.INITIAL, Optional.empty(), Bytes.EMPTY, List.of(), STORE_OF_D);
-        TestMember member = TestMember.with(TestMember.settings(D), joining);
+        TestMember member = joiningMember();
         List<Entry> log = new ArrayList<>(TestMember.sameTerm(1, 1));
         log.add(configurationEntry(log.get(0), 1, ABC.withLearner(NEW)));
         member.receive(B, TestMember.append(1, log, 0, 2, 0));
@@ -391,9 +396,7 @@ class MembershipTest {
     /** c began to promote d in term 1. b knew nothing of it, led term 2, reached d alone, and is gone. */
     @Test
     void aLearnerWhoseLogIsInTheWayOfAnElectionLeadsAndHandsOver() {
-        RecoveredState joining =
-                new RecoveredState(HardState.INITIAL, Optional.empty(), Bytes.EMPTY, List.of(), STORE_OF_D);
-        TestMember member = TestMember.with(TestMember.settings(D), joining);
+        TestMember member = joiningMember();
         List<Entry> log = new ArrayList<>(TestMember.sameTerm(1, 1));
         log.add(configurationEntry(log.get(0), 1, ABC.withLearner(NEW)));
         log.add(Entry.create(

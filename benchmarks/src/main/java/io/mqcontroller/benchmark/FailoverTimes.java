@@ -20,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
@@ -278,15 +279,13 @@ public final class FailoverTimes implements Callable<Integer> {
             cluster.await("messages flow", 60, () -> isFlowing(producer) && isFlowing(ordinary));
             Failover failover = new Failover(cluster, fault);
             failover.strike(() -> {});
+            Optional<ClientProcess> client = withoutClient.contains(kind) ? Optional.empty() : Optional.of(ordinary);
             if (!kind.endsInElection()) {
-                return goesOnAlone(cluster, producer, ordinary, failover, fault);
+                return goesOnAlone(cluster, producer, client, failover, fault);
             }
             failover.awaitElection(60);
             awaitAcknowledged(cluster, producer);
-            boolean withClient = !withoutClient.contains(kind);
-            if (withClient) {
-                awaitAcknowledged(cluster, ordinary);
-            }
+            client.ifPresent(timed -> awaitAcknowledged(cluster, timed));
             failover.heal(120);
             long afterLoadMs = failover.oldMaster()
                     .sinceStoreWasLoaded()
@@ -294,7 +293,7 @@ public final class FailoverTimes implements Callable<Integer> {
                     .filter(ms -> ms <= failover.backInSetMs())
                     .orElse(-1L);
             return new Measured(
-                    withClient ? pausedMs(ordinary, failover) : -1,
+                    client.map(timed -> pausedMs(timed, failover)).orElse(-1L),
                     failover.noticedMs(),
                     failover.electedMs(),
                     pausedMs(producer, failover),
@@ -312,18 +311,22 @@ public final class FailoverTimes implements Callable<Integer> {
 
     /** The slave leaves the SyncStateSet, and nobody is elected. */
     private static Measured goesOnAlone(
-            TestCluster cluster, ClientProcess producer, ClientProcess ordinary, Failover failover, MasterFault fault) {
+            TestCluster cluster,
+            ClientProcess producer,
+            Optional<ClientProcess> client,
+            Failover failover,
+            MasterFault fault) {
         cluster.awaitGroup(
                 "the master is alone in the SyncStateSet",
                 60,
                 view -> view.inSync().size() == 1);
         awaitAcknowledged(cluster, producer);
-        awaitAcknowledged(cluster, ordinary);
+        client.ifPresent(timed -> awaitAcknowledged(cluster, timed));
         long healedAtMs = System.currentTimeMillis();
         fault.heal(failover.oldMaster());
         cluster.awaitAllInSync();
         return new Measured(
-                pausedMs(ordinary, failover),
+                client.map(timed -> pausedMs(timed, failover)).orElse(-1L),
                 -1,
                 -1,
                 pausedMs(producer, failover),

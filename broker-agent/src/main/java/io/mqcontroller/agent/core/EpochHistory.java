@@ -55,6 +55,24 @@ public final class EpochHistory {
     }
 
     /**
+     * What a slave's history becomes when copying begins: it ends with the epoch of the next message. RocketMQ sends the last batch
+     * of an epoch under the name of the next one, so it never names an epoch of which the first batch is the last, too.
+     *
+     * @param logEnd where the slave's log ends, which is a beginning of its master's
+     * @return nothing for an empty log: the master chooses where that begins
+     */
+    public static List<Start> beforeCopying(List<Start> known, long logEnd, List<Start> masters) {
+        return logEnd == 0
+                ? List.of()
+                : at(masters, logEnd).map(next -> begin(known, next)).orElse(known);
+    }
+
+    /** The epoch of the message at this offset, or of the one that will be there. */
+    public static Optional<Start> at(List<Start> known, long offset) {
+        return known.stream().filter(start -> start.offset <= offset).reduce((older, newer) -> newer);
+    }
+
+    /**
      * The history with its oldest epochs taken together, if there are too many: logs are compared by their messages
      * there.
      */

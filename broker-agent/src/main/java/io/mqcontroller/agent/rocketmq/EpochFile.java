@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.EpochHistory;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 
@@ -47,10 +48,19 @@ final class EpochFile extends EpochFileCache {
 
     /** Makes all that the log holds belong to an epoch. To be called before slaves copy from this broker. */
     void coverFrom(long logBegin, long logEnd) {
+        change(known -> EpochHistory.withBeginning(known, Math.max(0, logBegin), logEnd));
+    }
+
+    /** Makes the newest epoch that of the message which this slave is sent first. */
+    void beforeCopying(long logEnd, List<EpochHistory.Start> masters) {
+        change(known -> EpochHistory.beforeCopying(known, logEnd, masters));
+    }
+
+    private void change(UnaryOperator<List<EpochHistory.Start>> rule) {
         List<EpochHistory.Start> known = starts(getAllEntries());
-        List<EpochHistory.Start> whole = EpochHistory.withBeginning(known, Math.max(0, logBegin), logEnd);
-        if (!whole.equals(known)) {
-            initCacheFromEntries(entries(whole));
+        List<EpochHistory.Start> changed = rule.apply(known);
+        if (!changed.equals(known)) {
+            initCacheFromEntries(entries(changed));
         }
     }
 

@@ -14,7 +14,6 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
-import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 
 /**
  * RocketMQ's client that copies the master's log, made to begin at once, and to survive a full disk. The log is mapped
@@ -25,19 +24,19 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private final DefaultMessageStore store;
+    private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
-    /** Where the log ended before the handshake, in which RocketMQ may cut it. */
-    private long endBeforeHandshake;
 
     FullDiskHaClient(
             AutoSwitchHAService service,
             DefaultMessageStore store,
-            EpochFileCache epochs,
+            EpochFile epochs,
             Long brokerId,
             SlaveLogPreparation preparation)
             throws IOException {
         super(service, store, epochs, brokerId);
         this.store = store;
+        this.epochs = epochs;
         this.preparation = preparation;
     }
 
@@ -52,24 +51,27 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     }
 
     /**
-     * Tells the master at once from where on to send. RocketMQ does so only with the next heartbeat, up to a second
+     * After the handshake, in which RocketMQ may cut the log, makes the files ready for what follows the log's end, and
+     * tells the master at once from where on to send. RocketMQ tells it only with the next heartbeat, up to a second
      * later, and by then a slave whose connection was broken for a moment has left the SyncStateSet.
      */
     @Override
     public void changeCurrentState(HAConnectionState state) {
         super.changeCurrentState(state);
-        if (state == HAConnectionState.HANDSHAKE) {
-            endBeforeHandshake = store.getMaxPhyOffset();
-        } else if (state == HAConnectionState.TRANSFER) {
-            eraseWhatWasCut();
+        if (state == HAConnectionState.TRANSFER) {
+            eraseBehindTheEnd();
+            epochs.beforeCopying(store.getMaxPhyOffset(), StoreInternals.epochsOfHandshake(this));
+            StoreInternals.forgetReceivedEpoch(this);
             StoreInternals.makeReportDue(this);
         }
     }
 
-    private void eraseWhatWasCut() {
+    private void eraseBehindTheEnd() {
         try {
-            LogEraser.eraseUpTo(store, endBeforeHandshake);
+            LogEraser.eraseBehindTheEnd(store);
         } catch (IOException e) {
+            // RocketMQ only logs what is thrown here, and would copy on.
+            closeMasterAndWait();
             throw new UncheckedIOException(e);
         }
     }

@@ -1,10 +1,13 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.netty.handler.ssl.SslContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +23,7 @@ import org.apache.rocketmq.store.ha.DefaultHAService;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.plugin.AbstractPluginMessageStore;
 
@@ -64,6 +68,25 @@ final class StoreInternals {
         set(AutoSwitchHAClient.class, client, "lastWriteTimestamp", 0L);
     }
 
+    /**
+     * The master's epochs, by the handshake that the client has just read. That is the first frame of a connection: its state, the
+     * length of its body, the rest of the header, then pairs of epoch and offset.
+     */
+    static List<Start> epochsOfHandshake(FullDiskHaClient client) {
+        ByteBuffer frame = (ByteBuffer) get(AutoSwitchHAClient.class, client, "byteBufferRead");
+        ByteBuffer body = frame.slice(AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE, frame.getInt(Integer.BYTES));
+        List<Start> epochs = new ArrayList<>();
+        while (body.hasRemaining()) {
+            epochs.add(new Start(body.getInt(), body.getLong()));
+        }
+        return epochs;
+    }
+
+    /** Has the client record the next epoch that it is told, even if an earlier connection told the same: the log may be another. */
+    static void forgetReceivedEpoch(FullDiskHaClient client) {
+        set(AutoSwitchHAClient.class, client, "currentReceivedEpoch", -1);
+    }
+
     /** Sets how a port that is not open yet speaks TLS. Up to 5.3.2 it looks up the mode when it opens. */
     static void replaceTls(RemotingServer port, TlsMode mode, SslContext tls) {
         set(NettyRemotingAbstract.class, port, "sslContext", tls);
@@ -104,9 +127,8 @@ final class StoreInternals {
             dispatching.shutdown();
             skipTo.invoke(dispatching, reached);
         }
-        long formerEnd = store.getMaxPhyOffset();
         store.truncateDirtyFiles(end);
-        LogEraser.eraseUpTo(store, formerEnd);
+        LogEraser.eraseBehindTheEnd(store);
     }
 
     private static CountDownLatch2 napOf(ServiceThread thread) {

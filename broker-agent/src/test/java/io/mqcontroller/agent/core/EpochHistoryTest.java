@@ -46,6 +46,14 @@ class EpochHistoryTest {
     }
 
     @Test
+    void copyingBeginsUnderTheEpochOfTheNextMessage() {
+        List<Start> masters = List.of(at(1, 0), at(3, 50), at(4, 60));
+        assertEquals(List.of(at(1, 0), at(3, 50)), EpochHistory.beforeCopying(List.of(at(1, 0)), 50, masters));
+        assertEquals(List.of(at(1, 0)), EpochHistory.beforeCopying(List.of(at(1, 0), at(2, 40)), 40, masters));
+        assertEquals(List.of(), EpochHistory.beforeCopying(List.of(at(1, 0)), 0, masters));
+    }
+
+    @Test
     void idleGroupThatChangesItsMasterOftenKeepsAShortHistory() {
         List<Start> known = new ArrayList<>();
         for (int epoch = 1; epoch <= 2 * EpochHistory.KEPT; epoch++) {

@@ -1,32 +1,95 @@
 package io.mqcontroller.agent.rocketmq;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("stores")
 class CutLogTest extends StoreScenario {
-    /** The messages have one size, so one that was cut off begins where the last one ends that was copied over them. */
-    @ParameterizedTest(name = "cut by RocketMQ itself: {0}")
-    @ValueSource(booleans = {false, true})
-    void whatWasCutOffIsNotBackAfterARestart(boolean byEpochs) throws Exception {
-        StoreReplica old = new StoreReplica(folder.resolve("1"), 1, replicas).open();
-        StoreReplica next = new StoreReplica(folder.resolve("2"), 2, replicas).open();
+    private StoreReplica old;
+    private StoreReplica next;
+
+    /** All messages have one size, so one that was cut off begins where the last one ends that was copied over them. */
+    @BeforeEach
+    void replaceTheMaster() throws Exception {
+        old = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        next = new StoreReplica(folder.resolve("2"), 2, replicas).open();
         old.lead(1, Set.of(1L));
         old.write("both", 5);
         next.follow(old, 1);
         next.awaitAllOf(old);
         next.lead(2, Set.of(2L));
-        old.write("lost", 8);
         next.write("kept", 3);
+    }
+
+    @ParameterizedTest(name = "cut by RocketMQ itself: {0}")
+    @ValueSource(booleans = {false, true})
+    void whatWasCutOffIsNotBackAfterARestart(boolean byEpochs) throws Exception {
+        old.write("lost", 8);
         if (byEpochs) {
             next.fallSilent();
         }
+        assertSameAfterARestart();
+    }
+
+    /** Pages reach the disk in any order, so after a power cut the log may end at a gap, with whole messages behind it. */
+    @Test
+    void whatLayBehindAGapIsNotBackAfterARestart() throws Exception {
+        long gapBegin = old.ranges().end();
+        old.write("lost", 2);
+        long gapEnd = old.ranges().end();
+        old.write("lost", 6);
+        old.close();
+        old.lose(gapBegin, gapEnd);
+        assertEquals(gapBegin, old.open().ranges().end());
+        assertSameAfterARestart();
+    }
+
+    /** RocketMQ 5.5.0 keeps it, and would vouch for the messages of that epoch to a slave that has them. */
+    @ParameterizedTest(name = "cut by RocketMQ itself: {0}")
+    @ValueSource(booleans = {false, true})
+    void anEpochThatWasCutOffIsForgotten(boolean byEpochs) throws Exception {
+        old.write("more", 4);
+        old.lead(3, Set.of(1L));
+        old.write("late", 1);
+        if (byEpochs) {
+            old.fallSilent();
+        }
+        next.follow(old, 3);
+        next.awaitAllOf(old);
+        assertEquals(old.replication().getEpochEntries(), next.replication().getEpochEntries());
+    }
+
+    /** RocketMQ sends the last batch of an epoch under the name of the next one. */
+    @Test
+    void aMasterThatOnceCopiedAnEpochInOneBatchKnowsWhereToCut() throws Exception {
+        StoreReplica third = new StoreReplica(folder.resolve("3"), 3, replicas).open();
+        third.follow(old, 1);
+        third.awaitAllOf(old);
+        next.leadOn(3);
+        next.write("late", 1);
+        // A heartbeat that came before the batch would name its epoch.
+        next.store().getMessageStoreConfig().setHaSendHeartbeatInterval(5_000);
+        third.follow(next, 3);
+        third.awaitAllOf(next);
+        old.write("lost", 3);
+
+        third.lead(4, Set.of(3L));
+        old.follow(third, 4);
+        old.awaitAllOf(third);
+        old.assertSameAs(third);
+    }
+
+    private void assertSameAfterARestart() throws Exception {
         old.follow(next, 2);
         old.awaitAllOf(next);
-
         old.close();
+
         next.write("late", 9);
         old.open().follow(next, 2);
         old.awaitAllOf(next);

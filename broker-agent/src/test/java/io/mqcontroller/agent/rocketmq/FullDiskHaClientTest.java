@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
-import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.junit.jupiter.api.Test;
 
 class FullDiskHaClientTest {
@@ -30,7 +29,7 @@ class FullDiskHaClientTest {
         private final CountDownLatch attempts;
 
         Client(DefaultMessageStore store, CountDownLatch attempts) throws IOException {
-            super(new Service(store), store, new EpochFileCache(), 2L, null);
+            super(new Service(store), store, null, 2L, null);
             this.attempts = attempts;
         }
 

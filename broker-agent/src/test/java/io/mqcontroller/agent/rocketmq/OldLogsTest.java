@@ -109,6 +109,7 @@ class OldLogsTest extends StoreScenario {
         assertEquals(2 * StoreReplica.FILE_BYTES, empty.ranges().begin());
         empty.assertSameAs(leading);
         assertEquals(Optional.empty(), empty.replication().cutOff(), "its master had it all");
+        assertEquals(1, empty.replication().getLastEpoch());
     }
 
     /** Its acknowledgements would move the confirm offset no more, and consumers would get nothing new. */

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -230,6 +232,16 @@ final class StoreReplica implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** As after a power cut: this part of the first file never reached the disk. The store is closed. */
+    void lose(long from, long until) throws IOException {
+        Path first = folder.resolve("commitlog").resolve(UtilAll.offset2FileName(0));
+        try (RandomAccessFile file = new RandomAccessFile(first.toFile(), "rw")) {
+            file.seek(from);
+            file.write(new byte[(int) (until - from)]);
+        }
+        Files.write(folder.resolve("abort"), new byte[0]);
     }
 
     /** The oldest files expire while the store is open. */

@@ -7,28 +7,51 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.logfile.MappedFile;
 
 /**
- * Overwrites with zeros what was cut off a log. RocketMQ only moves the log's end, and at its next start reads on for as long as it
- * finds messages: those that were cut off would be back, under the newest epoch, in the place of what the master has there.
+ * Overwrites with zeros what lies behind the end of a slave's log: what was cut off, or what a power cut left behind a gap. RocketMQ
+ * only moves the log's end, and at its next start reads on for as long as it finds messages: those would be back, under the newest
+ * epoch, in the place of what the master has there.
  */
 public final class LogEraser {
+    /** Nothing is looked for behind so many zeros: all of a file, a gibibyte, would be read whenever a slave connects. */
+    private static final int MAX_GAP_BYTES = 32 << 20;
+
     private static final int PAGE_BYTES = 4_096;
-    private static final byte[] ZEROS = new byte[PAGE_BYTES];
+    private static final int BLOCK_BYTES = 16 * PAGE_BYTES;
+    private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
     private LogEraser() {}
 
-    /** Erases from the log's end up to its former one, durably. Nothing may be written meanwhile. */
-    public static void eraseUpTo(DefaultMessageStore store, long formerEnd) throws IOException {
-        long end = store.getMaxPhyOffset();
-        // Files behind this one are deleted by the cut.
+    /** Erases durably. Nothing may be written meanwhile. */
+    public static void eraseBehindTheEnd(DefaultMessageStore store) throws IOException {
+        // Files behind this one are deleted by a cut, and by a start.
         MappedFile last = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
-        if (last == null || end >= formerEnd) {
+        if (last == null) {
             return;
         }
-        long base = last.getFileFromOffset();
         try (RandomAccessFile file = new RandomAccessFile(last.getFileName(), "rw")) {
-            erase(file, end - base, Math.min(formerEnd - base, last.getFileSize()));
-            file.getFD().sync();
+            long end = last.getWrotePosition();
+            long writtenUntil = writtenUntil(file, end);
+            if (writtenUntil > end) {
+                erase(file, end, writtenUntil);
+                file.getFD().sync();
+            }
         }
+    }
+
+    /** The end of the last block from there on that is not all zeros. */
+    private static long writtenUntil(RandomAccessFile file, long from) throws IOException {
+        byte[] block = new byte[BLOCK_BYTES];
+        long size = file.length();
+        long until = from;
+        file.seek(from);
+        for (long at = from; at < size && at - until <= MAX_GAP_BYTES; at += BLOCK_BYTES) {
+            int length = (int) Math.min(BLOCK_BYTES, size - at);
+            file.readFully(block, 0, length);
+            if (!isBlank(block, length)) {
+                until = at + length;
+            }
+        }
+        return until;
     }
 
     /** From the back, so that the next start finds what a crash leaves, and it is cut once more. */
@@ -40,11 +63,15 @@ public final class LogEraser {
             file.seek(begin);
             file.readFully(page, 0, length);
             // A full disk has no room for a page that was never written.
-            if (!Arrays.equals(page, 0, length, ZEROS, 0, length)) {
+            if (!isBlank(page, length)) {
                 file.seek(begin);
                 file.write(ZEROS, 0, length);
             }
             to = begin;
         }
+    }
+
+    private static boolean isBlank(byte[] bytes, int length) {
+        return Arrays.equals(bytes, 0, length, ZEROS, 0, length);
     }
 }

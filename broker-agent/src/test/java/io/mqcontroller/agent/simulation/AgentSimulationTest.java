@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs agents, brokers and controllers through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (250) from there;
@@ -58,6 +59,13 @@ class AgentSimulationTest {
     void staysSafeUnderFrequentSwitchOvers(long seed) {
         Simulation.of(seed, chance -> Plan.draw(chance).withSwitchOversEvery(500))
                 .run();
+    }
+
+    /** Unmodified brokers whose epoch file names what is behind the log, and what was cut off it. */
+    @ParameterizedTest(name = "seed {0}, which is a rare one")
+    @ValueSource(longs = {632_573, 635_136})
+    void comesToRestWithWrongEpochFiles(long seed) {
+        Simulation.of(seed).run();
     }
 
     /** A fifth of all. */

@@ -76,7 +76,7 @@ final class BrokerLog {
 
     /** Whether what it holds, or will, was written under other epochs than the file says. */
     boolean isMistakenAbout(int epoch) {
-        return lastEpoch() < epoch || epochs.get(epochs.size() - 1).offset() > size();
+        return lastEpoch() != epoch || epochs.get(epochs.size() - 1).offset() > size();
     }
 
     /** Gives messages from before there were epochs an epoch, too. */
@@ -100,6 +100,11 @@ final class BrokerLog {
     /** What a slave is sent from now on was written under this epoch. */
     void learnEpoch(Start start) {
         epochs = rule.begin(epochs, start);
+    }
+
+    /** What an agent takes from its master's handshake. */
+    void beforeCopying(List<Start> masters) {
+        epochs = EpochHistory.beforeCopying(epochs, size(), masters);
     }
 
     /** What a slave forgets before it compares its log with its master's. */
@@ -139,13 +144,7 @@ final class BrokerLog {
      * sent.
      */
     Start epochOf(int offset) {
-        Start found = null;
-        for (Start start : epochs) {
-            if (start.offset() <= offset) {
-                found = start;
-            }
-        }
-        return found;
+        return EpochHistory.at(epochs, offset).orElse(null);
     }
 
     /** The messages from this offset on, none of them from the next epoch. */

@@ -80,6 +80,12 @@ enum Mutant {
             return BrokerLog.EpochRule.ROCKETMQ;
         }
     },
+    SHORT_EPOCH_NOT_HEARD_OF {
+        @Override
+        boolean readsEpochsOfHandshake() {
+            return false;
+        }
+    },
     OLD_LOGS_COMPARED_BY_EPOCHS_ALONE {
         @Override
         boolean comparesMessages() {
@@ -348,6 +354,11 @@ enum Mutant {
 
     /** Whether agents go by more than epochs when they make a slave's log agree with its master's. */
     boolean comparesMessages() {
+        return true;
+    }
+
+    /** Whether a slave's agent looks up the epoch of the first message that it will be sent. */
+    boolean readsEpochsOfHandshake() {
         return true;
     }
 

@@ -123,10 +123,15 @@ final class Replication {
         if (writtenUnder == null) {
             return;
         }
-        EpochHistory.Start epoch = epochTold(session, writtenUnder);
+        // The last batch of an epoch goes under the name of the next one, if more follows. That is of no consequence
+        // for a slave
+        // without an agent, which asks so late that a heartbeat has named the first epoch.
+        int until = from + batch.size();
+        boolean namesNext = session.slave.hasAgent() && until < log.size();
+        EpochHistory.Start epoch = epochTold(session, namesNext ? log.epochOf(until) : writtenUnder);
         // Without an agent that is as it is, and nothing is promised to a slave that has no agent either.
         int mistakenFor = broker.hasAgent() ? epoch.epoch() : writtenUnder.epoch();
-        session.sent = from + batch.size();
+        session.sent = until;
         int confirm = broker.confirmOffset();
         session.link.send(
                 broker,
@@ -265,6 +270,12 @@ final class Replication {
             return;
         }
         OptionalInt keep = log.agreesUntil(epochs, size);
+        if (!broker.hasAgent() && keep.orElse(0) > log.size()) {
+            // RocketMQ would ask for what follows an offset that it has not reached, and refuse it, again and again.
+            broker.simulation.note(broker.name, "is stuck until an operator removes the epochs behind its log");
+            log.forgetEpochsBehindTheEnd();
+            keep = log.agreesUntil(epochs, size);
+        }
         if (keep.isEmpty()) {
             broker.simulation.count(Counter.WIPED);
             broker.simulation.note(broker.name, "has no epoch in common: " + log.epochs() + " and " + epochs);
@@ -272,6 +283,9 @@ final class Replication {
             keep = OptionalInt.of(0);
         }
         cutTo(keep.getAsInt());
+        if (broker.hasAgent() && broker.simulation.mutant().readsEpochsOfHandshake()) {
+            log.beforeCopying(epochs);
+        }
         aligned = true;
         acknowledge(link, master, keep.getAsInt());
     }

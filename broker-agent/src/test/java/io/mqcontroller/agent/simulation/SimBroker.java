@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
+import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.simulation.invariant.Broker;
 import io.mqcontroller.controller.state.GroupKey;
@@ -373,6 +374,12 @@ final class SimBroker extends SimProcess implements Broker {
     @Override
     public long messageAt(int offset) {
         return log.get(offset);
+    }
+
+    @Override
+    public int epochAt(int offset) {
+        EpochHistory.Start start = log.epochOf(offset);
+        return start == null ? EpochHistory.BEFORE_CONTROLLERS : start.epoch();
     }
 
     Optional<Identity> identity() {

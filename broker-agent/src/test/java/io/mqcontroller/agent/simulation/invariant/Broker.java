@@ -35,4 +35,7 @@ public interface Broker {
 
     /** The message of its log there. */
     long messageAt(int offset);
+
+    /** By its epoch file; 0 if that names none. */
+    int epochAt(int offset);
 }

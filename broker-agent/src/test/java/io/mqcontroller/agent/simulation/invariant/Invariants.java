@@ -42,7 +42,8 @@ public final class Invariants {
                 new LeaseWithinItsGrant(driftPpm),
                 new SwitchOverLosesNothing(brokers),
                 new OldLogSurvives(),
-                new LogsAreAlike()));
+                new LogsAreAlike(),
+                new EpochsAreAlike()));
         rules.removeIf(rule -> without.contains(rule.getClass()));
         all = List.copyOf(rules);
     }

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
+import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
@@ -124,6 +125,7 @@ final class AgentBrokerController extends BrokerController {
                 },
                 master -> new ReplicaLog(getBrokerOuterAPI().getRemotingClient(), master, REPLICA_LOG_TIMEOUT_MS));
         StoreInternals.replaceReplication(getMessageStore(), replication);
+        SkippedMessageDispatcher.addTo(StoreInternals.innermost(getMessageStore()));
         return true;
     }
 

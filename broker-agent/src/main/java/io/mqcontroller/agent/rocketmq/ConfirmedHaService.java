@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SlaveLogPreparation;
 import java.io.IOException;
@@ -48,10 +49,12 @@ final class ConfirmedHaService extends AutoSwitchHAService {
     public void init(DefaultMessageStore store) throws IOException {
         StoreInternals.replaceConnections(this);
         super.init(store);
+        // The load has cut what pointed behind the log, and nothing runs yet.
+        StoreTruncation.eraseBehindQueues(store);
         epochs = new EpochFile(store.getMessageStoreConfig().getStorePathEpochFile());
         epochs.initCacheFromFile();
         StoreInternals.replaceEpochFile(this, epochs);
-        preparation = new SlaveLogPreparation(store, epochs, replicaLogs, StoreInternals::truncate);
+        preparation = new SlaveLogPreparation(store, epochs, replicaLogs, StoreTruncation::cut);
     }
 
     /** Why this slave's log can't be made to agree with its master's; empty when it can. */
@@ -111,6 +114,21 @@ final class ConfirmedHaService extends AutoSwitchHAService {
             }
         }
         return super.changeToSlave(masterAddress, masterEpoch, slaveId);
+    }
+
+    /**
+     * Cuts off half a message, before this broker leads or connects; where and when RocketMQ does, but by {@link StoreTruncation}.
+     *
+     * @return where the log ends now; -1 if it was not looked at
+     */
+    @Override
+    public long truncateInvalidMsg() {
+        DefaultMessageStore store = getDefaultMessageStore();
+        if (store.dispatchBehindBytes() <= 0) {
+            return -1;
+        }
+        LogTail.halfMessage(store).ifPresent(begin -> StoreTruncation.cut(store, begin));
+        return store.getMaxPhyOffset();
     }
 
     @Override

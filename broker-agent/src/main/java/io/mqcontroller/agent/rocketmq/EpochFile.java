@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.EpochHistory;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
@@ -49,6 +50,12 @@ final class EpochFile extends EpochFileCache {
     /** Makes all that the log holds belong to an epoch. To be called before slaves copy from this broker. */
     void coverFrom(long logBegin, long logEnd) {
         change(known -> EpochHistory.withBeginning(known, Math.max(0, logBegin), logEnd));
+    }
+
+    /** Up to where a log that ends here is the same as this master's; empty if no epoch is common to them. */
+    Optional<Long> agreesUntil(long logEnd, HaHandshake master) {
+        return EpochHistory.agreement(starts(getAllEntries()), logEnd, master.epochs(), master.logEnd())
+                .map(EpochHistory.Start::offset);
     }
 
     /** Makes the newest epoch that of the message which this slave is sent first. */

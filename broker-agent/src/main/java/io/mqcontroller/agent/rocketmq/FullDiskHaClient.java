@@ -1,9 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.rocketmq.log.SlaveLogPreparation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import org.apache.rocketmq.common.utils.NetworkUtil;
@@ -26,6 +24,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
+    private HaHandshake handshake;
 
     FullDiskHaClient(
             AutoSwitchHAService service,
@@ -50,29 +49,37 @@ class FullDiskHaClient extends AutoSwitchHAClient {
                 && super.connectMaster();
     }
 
+    @Override
+    public void init() throws IOException {
+        super.init();
+        StoreInternals.afterEachRead(this, read -> {
+            if (getCurrentState() == HAConnectionState.HANDSHAKE) {
+                HaHandshake.parse(read).ifPresent(this::onHandshake);
+            }
+        });
+    }
+
+    /** Cuts the log where RocketMQ is about to, which then finds nothing to cut. What is thrown ends the connection. */
+    private void onHandshake(HaHandshake master) {
+        handshake = master;
+        long end = store.getMaxPhyOffset();
+        long keep =
+                epochs.agreesUntil(end, master).filter(store::isOffsetAligned).orElse(end);
+        StoreTruncation.cut(store, keep);
+    }
+
     /**
-     * After the handshake, in which RocketMQ may cut the log, makes the files ready for what follows the log's end, and
-     * tells the master at once from where on to send. RocketMQ tells it only with the next heartbeat, up to a second
+     * Tells the master at once from where on to send. RocketMQ does so only with the next heartbeat, up to a second
      * later, and by then a slave whose connection was broken for a moment has left the SyncStateSet.
      */
     @Override
     public void changeCurrentState(HAConnectionState state) {
         super.changeCurrentState(state);
         if (state == HAConnectionState.TRANSFER) {
-            eraseBehindTheEnd();
-            epochs.beforeCopying(store.getMaxPhyOffset(), StoreInternals.epochsOfHandshake(this));
+            // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
+            epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
             StoreInternals.forgetReceivedEpoch(this);
             StoreInternals.makeReportDue(this);
-        }
-    }
-
-    private void eraseBehindTheEnd() {
-        try {
-            LogEraser.eraseBehindTheEnd(store);
-        } catch (IOException e) {
-            // RocketMQ only logs what is thrown here, and would copy on.
-            closeMasterAndWait();
-            throw new UncheckedIOException(e);
         }
     }
 

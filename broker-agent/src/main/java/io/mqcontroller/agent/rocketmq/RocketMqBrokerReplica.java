@@ -215,7 +215,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private void cutUnreadable() throws Exception {
         if (readableUntil != NOTHING_WRITTEN) {
             OptionalLong end = LogTail.cutUnreadable(
-                    StoreInternals.innermost(broker.getMessageStore()), readableUntil, StoreInternals::truncate);
+                    StoreInternals.innermost(broker.getMessageStore()), readableUntil, StoreTruncation::cut);
             if (end.isPresent()) {
                 LOG.warn("agent: the log can't be read from {} on, and ends there now", end.getAsLong());
             }

@@ -1,40 +1,39 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.core.EpochHistory.Start;
-import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.netty.handler.ssl.SslContext;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.CountDownLatch2;
 import org.apache.rocketmq.common.ServiceThread;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyRemotingAbstract;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.ha.DefaultHAService;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.apache.rocketmq.store.ha.io.AbstractHAReader;
 import org.apache.rocketmq.store.plugin.AbstractPluginMessageStore;
+import org.apache.rocketmq.store.queue.BatchConsumeQueue;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 
 /**
  * Reaches by reflection into private parts of Apache's store and ports. A part that is not as expected stops the start, with the
  * reason.
  */
 final class StoreInternals {
-    /** How often the thread is told where to go on: it may be at work on a message, and overwrite that. */
-    private static final int SKIPS = 50;
-
     private StoreInternals() {}
 
     /**
@@ -68,18 +67,10 @@ final class StoreInternals {
         set(AutoSwitchHAClient.class, client, "lastWriteTimestamp", 0L);
     }
 
-    /**
-     * The master's epochs, by the handshake that the client has just read. That is the first frame of a connection: its state, the
-     * length of its body, the rest of the header, then pairs of epoch and offset.
-     */
-    static List<Start> epochsOfHandshake(FullDiskHaClient client) {
-        ByteBuffer frame = (ByteBuffer) get(AutoSwitchHAClient.class, client, "byteBufferRead");
-        ByteBuffer body = frame.slice(AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE, frame.getInt(Integer.BYTES));
-        List<Start> epochs = new ArrayList<>();
-        while (body.hasRemaining()) {
-            epochs.add(new Start(body.getInt(), body.getLong()));
-        }
-        return epochs;
+    /** Shows what the client has read from its master, before it goes by it. Anew after each {@code init}. */
+    static void afterEachRead(FullDiskHaClient client, Consumer<ByteBuffer> look) {
+        ByteBuffer read = (ByteBuffer) get(AutoSwitchHAClient.class, client, "byteBufferRead");
+        ((AbstractHAReader) get(AutoSwitchHAClient.class, client, "haReader")).registerHook(bytes -> look.accept(read));
     }
 
     /** Has the client record the next epoch that it is told, even if an earlier connection told the same: the log may be another. */
@@ -104,31 +95,32 @@ final class StoreInternals {
         Object monitor = get(AutoSwitchHAClient.class, client, "flowMonitor");
         return Optional.of(new HaClientWaker(
                 (ServiceThread) client,
-                (Thread) get(ServiceThread.class, client, "thread"),
+                threadOf((ServiceThread) client),
                 (Selector) get(AutoSwitchHAClient.class, client, "selector"),
                 List.of(napOf((ServiceThread) client), napOf((ServiceThread) monitor))));
     }
 
-    /**
-     * Cuts the log and what is built from it. In 5.3.2 and 5.3.3 the thread that builds it never looks whether it shall
-     * end while a part of the log is not confirmed, and would be waited for for 90 s; so it is told that it has reached
-     * the end of the log.
-     */
-    static void truncate(DefaultMessageStore store, long end) throws Exception {
-        ServiceThread dispatching = (ServiceThread) get(DefaultMessageStore.class, store, "reputMessageService");
-        if (dispatching.getClass().getSimpleName().equals("ReputMessageService")) {
-            Method skipTo = dispatching.getClass().getDeclaredMethod("setReputFromOffset", long.class);
-            skipTo.setAccessible(true);
-            long reached = store.getReputFromOffset();
-            for (int i = 0; i < SKIPS && (i == 0 || store.getReputFromOffset() < store.getMaxPhyOffset()); i++) {
-                skipTo.invoke(dispatching, store.getMaxPhyOffset());
-                Thread.sleep(1);
-            }
-            dispatching.shutdown();
-            skipTo.invoke(dispatching, reached);
-        }
-        store.truncateDirtyFiles(end);
-        LogEraser.eraseBehindTheEnd(store);
+    /** What builds the queues from the log; each cut makes a new one. */
+    static ServiceThread dispatcher(DefaultMessageStore store) {
+        return (ServiceThread) get(DefaultMessageStore.class, store, "reputMessageService");
+    }
+
+    static void dispatchFrom(DefaultMessageStore store, long offset) {
+        ServiceThread dispatcher = dispatcher(store);
+        set(dispatcher.getClass(), dispatcher, "reputFromOffset", offset);
+    }
+
+    /** Nothing for a queue in RocksDB. */
+    static Optional<MappedFileQueue> filesOf(ConsumeQueueInterface queue) {
+        return Stream.of(ConsumeQueue.class, BatchConsumeQueue.class)
+                .filter(type -> type.isInstance(queue))
+                .findFirst()
+                .map(type -> (MappedFileQueue) get(type, queue, "mappedFileQueue"));
+    }
+
+    /** Null: it was never started. */
+    static Thread threadOf(ServiceThread service) {
+        return (Thread) get(ServiceThread.class, service, "thread");
     }
 
     private static CountDownLatch2 napOf(ServiceThread thread) {

@@ -1,8 +1,13 @@
 package io.mqcontroller.agent.rocketmq;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +42,38 @@ class CutLogTest extends StoreScenario {
         assertSameAfterARestart();
     }
 
+    @Test
+    void whatIsCutOffAtTheBeginningOfAFileIsKept() throws Exception {
+        StoreReplica stranger = new StoreReplica(folder.resolve("3"), 3, replicas).open();
+        stranger.lead(3, Set.of(3L));
+        stranger.write("else", 1);
+        byte[] had = old.ranges().read(0, (int) old.ranges().end());
+        old.follow(stranger, 3);
+        old.awaitAllOf(stranger);
+        try (Stream<Path> files = Files.walk(folder.resolve("1/cut-off"))) {
+            byte[] kept = Files.readAllBytes(
+                    files.filter(Files::isRegularFile).findFirst().orElseThrow());
+            assertArrayEquals(had, Arrays.copyOf(kept, had.length));
+        }
+    }
+
+    /** A queue is cut like the log, and a quiet one is not written over for long. */
+    @ParameterizedTest(name = "cut by {0}")
+    @ValueSource(strings = {"messages", "epochs", "a power cut"})
+    void whatWasCutOffAQueueIsNotBackAfterARestart(String by) throws Exception {
+        long common = old.ranges().end();
+        old.write("lost", 8);
+        old.awaitAllReadable();
+        next.write("long".repeat(500), 1);
+        if (by.equals("epochs")) {
+            next.fallSilent();
+        } else if (by.equals("a power cut")) {
+            old.lose(common, old.ranges().end());
+        }
+        assertSameAfterARestart();
+        old.awaitAllReadable();
+    }
+
     /** Pages reach the disk in any order, so after a power cut the log may end at a gap, with whole messages behind it. */
     @Test
     void whatLayBehindAGapIsNotBackAfterARestart() throws Exception {
@@ -44,9 +81,8 @@ class CutLogTest extends StoreScenario {
         old.write("lost", 2);
         long gapEnd = old.ranges().end();
         old.write("lost", 6);
-        old.close();
         old.lose(gapBegin, gapEnd);
-        assertEquals(gapBegin, old.open().ranges().end());
+        assertEquals(gapBegin, old.ranges().end());
         assertSameAfterARestart();
     }
 

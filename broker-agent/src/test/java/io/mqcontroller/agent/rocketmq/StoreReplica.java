@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -14,21 +15,27 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
 import org.awaitility.core.ConditionFactory;
@@ -61,7 +68,21 @@ final class StoreReplica implements AutoCloseable {
         return "replica-" + id;
     }
 
+    /** As a broker that has never heard of a controller. */
     StoreReplica open() throws Exception {
+        return open(BrokerRole.SYNC_MASTER, MixAll.MASTER_ID);
+    }
+
+    /** As a broker in controller mode, which has no role at first. */
+    void restart(boolean killed) throws Exception {
+        close();
+        if (killed) {
+            Files.write(folder.resolve("abort"), new byte[0]);
+        }
+        open(BrokerRole.SLAVE, -1);
+    }
+
+    private StoreReplica open(BrokerRole role, long brokerId) throws Exception {
         MessageStoreConfig config = new MessageStoreConfig();
         config.setStorePathRootDir(folder.toString());
         config.setStorePathCommitLog(folder.resolve("commitlog").toString());
@@ -73,8 +94,9 @@ final class StoreReplica implements AutoCloseable {
         config.setTimerWheelEnable(false);
         config.setHaListenPort(0);
         config.setHaSendHeartbeatInterval(100);
-        config.setBrokerRole(BrokerRole.SYNC_MASTER);
+        config.setBrokerRole(role);
         BrokerConfig broker = new BrokerConfig();
+        broker.setBrokerId(brokerId);
         broker.setEnableControllerMode(true);
         broker.setBrokerIP1("127.0.0.1");
         // Stores share a table that they fill when they are made.
@@ -89,6 +111,7 @@ final class StoreReplica implements AutoCloseable {
         replication =
                 new ConfirmedHaService(() -> {}, address -> others.get(address).log());
         StoreInternals.replaceReplication(store, replication);
+        SkippedMessageDispatcher.addTo(store);
         assertTrue(store.load());
         store.start();
         replication.setLocalBrokerId(id);
@@ -113,6 +136,10 @@ final class StoreReplica implements AutoCloseable {
 
     /** @return whether it counts as acknowledged, as far as replication goes */
     PutMessageStatus write(String body) {
+        return write(body, Map.of());
+    }
+
+    PutMessageStatus write(String body, Map<String, String> properties) {
         MessageExtBrokerInner message = new MessageExtBrokerInner();
         message.setTopic("t");
         message.setQueueId(0);
@@ -120,15 +147,16 @@ final class StoreReplica implements AutoCloseable {
         message.setBornHost(new InetSocketAddress("127.0.0.1", 1));
         message.setStoreHost(new InetSocketAddress("127.0.0.1", 1));
         message.setBornTimestamp(1);
-        MessageAccessor.setProperties(message, new HashMap<>());
-        message.setPropertiesString("");
+        MessageAccessor.setProperties(message, new HashMap<>(properties));
+        message.setPropertiesString(MessageDecoder.messageProperties2String(properties));
         return store.putMessage(message).getPutMessageStatus();
     }
 
     void lead(int epoch, Set<Long> syncStateSet) throws Exception {
         replication.setSyncStateSet(syncStateSet);
-        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SYNC_MASTER);
         assertTrue(replication.changeToMaster(epoch));
+        store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
+        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SYNC_MASTER);
     }
 
     /** The controllers elect it again, as after a switch-over that is called off: its slaves stay connected. */
@@ -138,10 +166,48 @@ final class StoreReplica implements AutoCloseable {
 
     void follow(StoreReplica master, int epoch) {
         store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
+        store.getBrokerConfig().setBrokerId(id);
         replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
         assertTrue(replication.changeToSlave(master.address(), epoch, id));
         replication.updateHaMasterAddress(
                 "127.0.0.1:" + master.store.getMessageStoreConfig().getHaListenPort());
+    }
+
+    /** Copies nothing more by itself. */
+    void disconnect() throws Exception {
+        HAClient client = replication.getHAClient();
+        StoreInternals.copyThread(client).orElseThrow().awakeDuring(() -> {
+            client.shutdown();
+            return true;
+        });
+    }
+
+    /** Takes batches as RocketMQ's client does. They end anywhere, and so does what all slaves have confirmed. */
+    void copy(StoreReplica master, long until, long confirmed) {
+        for (long at = ranges().end(); at < until; at = ranges().end()) {
+            byte[] batch = master.ranges().read(at, (int) Math.min(until - at, FILE_BYTES - at % FILE_BYTES));
+            assertTrue(store.appendToCommitLog(at, batch, 0, batch.length));
+        }
+        store.setConfirmOffset(confirmed);
+    }
+
+    /** Waits until consumers can read all messages of the log, each in its place. */
+    void awaitAllReadable() {
+        List<Long> stored = new ArrayList<>();
+        for (long at = ranges().begin(); at < ranges().end(); ) {
+            long size = ranges().sizeAt(at);
+            assertTrue(size >= 0, this + " has no message at " + at);
+            if (size > 0) {
+                stored.add(at);
+            }
+            at += size > 0 ? size : FILE_BYTES - at % FILE_BYTES;
+        }
+        within(this + " has all in its queue")
+                .untilAsserted(() -> assertEquals(
+                        stored,
+                        LongStream.range(0, store.getMaxOffsetInQueue("t", 0))
+                                .mapToObj(index -> store.getCommitLogOffsetInQueue("t", 0, index))
+                                .toList()));
     }
 
     /** Replicates on, but answers no questions. */
@@ -162,7 +228,9 @@ final class StoreReplica implements AutoCloseable {
                     if (replication.getHAClient().getCurrentState() == HAConnectionState.READY) {
                         StoreInternals.copyThread(replication.getHAClient()).ifPresent(HaClientWaker::wake);
                     }
-                    return ranges().end() == master.ranges().end();
+                    // Before that the ends may be equal by chance.
+                    return replication.getHAClient().getCurrentState() == HAConnectionState.TRANSFER
+                            && ranges().end() == master.ranges().end();
                 });
     }
 
@@ -174,6 +242,18 @@ final class StoreReplica implements AutoCloseable {
         byte[] mine = ranges().read(from, length);
         assertEquals(length, mine.length);
         assertEquals(-1, Arrays.mismatch(mine, other.ranges().read(from, length)), () -> this + " and " + other);
+    }
+
+    List<Start> epochsWithMessages() {
+        return epochs().stream()
+                .filter(start -> start.offset() < ranges().end())
+                .toList();
+    }
+
+    private List<Start> epochs() {
+        return replication.getEpochEntries().stream()
+                .map(entry -> new Start(entry.getEpoch(), entry.getStartOffset()))
+                .toList();
     }
 
     LogRanges ranges() {
@@ -201,11 +281,7 @@ final class StoreReplica implements AutoCloseable {
                 if (silent) {
                     throw new IOException("no answer");
                 }
-                return new Epochs(
-                        replication.getEpochEntries().stream()
-                                .map(entry -> new Start(entry.getEpoch(), entry.getStartOffset()))
-                                .toList(),
-                        ranges().end());
+                return new Epochs(StoreReplica.this.epochs(), ranges().end());
             }
 
             @Override
@@ -234,14 +310,18 @@ final class StoreReplica implements AutoCloseable {
         }
     }
 
-    /** As after a power cut: this part of the first file never reached the disk. The store is closed. */
-    void lose(long from, long until) throws IOException {
-        Path first = folder.resolve("commitlog").resolve(UtilAll.offset2FileName(0));
-        try (RandomAccessFile file = new RandomAccessFile(first.toFile(), "rw")) {
-            file.seek(from);
-            file.write(new byte[(int) (until - from)]);
+    /** Restarts as after a power cut, before which this part of the log had not reached the disk. */
+    void lose(long from, long until) throws Exception {
+        close();
+        for (long base = from - from % FILE_BYTES; base < until; base += FILE_BYTES) {
+            Path path = folder.resolve("commitlog").resolve(UtilAll.offset2FileName(base));
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+                long begin = Math.max(from, base);
+                file.seek(begin - base);
+                file.write(new byte[(int) (Math.min(until, base + FILE_BYTES) - begin)]);
+            }
         }
-        Files.write(folder.resolve("abort"), new byte[0]);
+        restart(true);
     }
 
     /** The oldest files expire while the store is open. */

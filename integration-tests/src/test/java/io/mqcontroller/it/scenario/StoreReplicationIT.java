@@ -18,17 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The agent's tests of RocketMQ's stores, with the stores of each release: they need Apache's own libraries, which the agent's module
- * does not have. {@code -Dit.upgrades=200} tries more random upgrades.
+ * does not have. {@code -Dit.upgrades=200} tries more random upgrades, {@code -Dit.failovers=200} more random failovers.
  */
 class StoreReplicationIT {
-    private static final int WITHIN_S = 180 + 15 * Integer.getInteger("it.upgrades", 5);
+    private static final int UPGRADES = Integer.getInteger("it.upgrades", 5);
+    private static final int FAILOVERS = Integer.getInteger("it.failovers", 2);
+    private static final int WITHIN_S = 300 + 15 * (UPGRADES + FAILOVERS);
 
     /** A store takes seconds to close, and does nothing meanwhile. */
     private static final List<String> SIDE_BY_SIDE = List.of(
             "--config=junit.jupiter.execution.parallel.enabled=true",
             "--config=junit.jupiter.execution.parallel.mode.default=concurrent",
             "--config=junit.jupiter.execution.parallel.config.strategy=fixed",
-            "--config=junit.jupiter.execution.parallel.config.fixed.parallelism=8");
+            "--config=junit.jupiter.execution.parallel.config.fixed.parallelism=12");
 
     /** The releases side by side, for the same reason. */
     @Test
@@ -52,7 +54,8 @@ class StoreReplicationIT {
                 "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
                 "-Duser.home=" + folder,
                 "-Djava.io.tmpdir=" + folder,
-                "-Dupgrades=" + Integer.getInteger("it.upgrades", 5),
+                "-Dupgrades=" + UPGRADES,
+                "-Dfailovers=" + FAILOVERS,
                 "-cp",
                 classPath(version),
                 "org.junit.platform.console.ConsoleLauncher",

@@ -64,10 +64,11 @@ final class LogAlignment {
         // What follows the end of this log may have expired there.
         boolean goesOn = end > 0 && (end >= theirs.end() || master.begin() <= end);
         boolean known = proven && agreed.get().offset() >= end;
-        if (goesOn && known) {
+        long sameUntil = proven ? Math.min(agreed.get().offset(), mine.surelyWholeUntil()) : NOT_PROVEN;
+        if (goesOn && sameUntil >= end) {
             return new Plan(end, end, myEpochs, true);
         }
-        long keep = goesOn ? commonEnd(proven ? agreed.get().offset() : NOT_PROVEN, end, theirs) : 0;
+        long keep = goesOn ? commonEnd(sameUntil, end, theirs) : 0;
         if (keep == 0 && end > 0 && isFromBefore(myEpochs, theirs.starts())) {
             throw new ImpossibleException(
                     "it has messages from before there were controllers, and its master was started without any."
@@ -77,7 +78,7 @@ final class LogAlignment {
         List<Start> epochs =
                 theirs.starts().stream().filter(start -> start.offset() < keep).toList();
         requireSource(keep, theirs);
-        return new Plan(end, keep, epochs, known);
+        return new Plan(end, keep, epochs, known && !goesOn);
     }
 
     /** Whether this log is older than controllers, and the master began with nothing when there were some. */

@@ -4,16 +4,20 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.Arrays;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.logfile.MappedFile;
 
 /**
- * Overwrites with zeros what lies behind the end of a slave's log: what was cut off, or what a power cut left behind a gap. RocketMQ
- * only moves the log's end, and at its next start reads on for as long as it finds messages: those would be back, under the newest
- * epoch, in the place of what the master has there.
+ * Overwrites with zeros what lies behind the end of a log or a queue: what was cut off, or what a power cut left behind a gap. RocketMQ
+ * only moves the end, and at its next start reads on for as long as it finds entries: those would be back, in the place of what the
+ * master has there.
  */
 public final class LogEraser {
     /** Nothing is looked for behind so many zeros: all of a file, a gibibyte, would be read whenever a slave connects. */
     private static final int MAX_GAP_BYTES = 32 << 20;
+
+    /** Where an entry of a queue has the size of its message. */
+    private static final int SIZE_IN_ENTRY = Long.BYTES;
 
     private static final int PAGE_BYTES = 4_096;
     private static final int BLOCK_BYTES = 16 * PAGE_BYTES;
@@ -22,15 +26,28 @@ public final class LogEraser {
     private LogEraser() {}
 
     /** Erases durably. Nothing may be written meanwhile. */
-    public static void eraseBehindTheEnd(DefaultMessageStore store) throws IOException {
+    public static void eraseBehindLog(DefaultMessageStore store) throws IOException {
         // Files behind this one are deleted by a cut, and by a start.
         MappedFile last = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
-        if (last == null) {
-            return;
+        if (last != null) {
+            eraseBehind(last, MAX_GAP_BYTES);
         }
+    }
+
+    /** The same for the files of a queue. They are opened only if an entry follows its end, for there may be very many queues. */
+    public static void eraseBehindQueue(MappedFileQueue queue) throws IOException {
+        MappedFile last = queue.getLastMappedFile();
+        if (last != null
+                && !last.isFull()
+                && last.sliceByteBuffer().getInt(last.getWrotePosition() + SIZE_IN_ENTRY) != 0) {
+            eraseBehind(last, 0);
+        }
+    }
+
+    private static void eraseBehind(MappedFile last, int maxGapBytes) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(last.getFileName(), "rw")) {
             long end = last.getWrotePosition();
-            long writtenUntil = writtenUntil(file, end);
+            long writtenUntil = writtenUntil(file, end, maxGapBytes);
             if (writtenUntil > end) {
                 erase(file, end, writtenUntil);
                 file.getFD().sync();
@@ -39,12 +56,12 @@ public final class LogEraser {
     }
 
     /** The end of the last block from there on that is not all zeros. */
-    private static long writtenUntil(RandomAccessFile file, long from) throws IOException {
+    private static long writtenUntil(RandomAccessFile file, long from, int maxGapBytes) throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
         long size = file.length();
         long until = from;
         file.seek(from);
-        for (long at = from; at < size && at - until <= MAX_GAP_BYTES; at += BLOCK_BYTES) {
+        for (long at = from; at < size && at - until <= maxGapBytes; at += BLOCK_BYTES) {
             int length = (int) Math.min(BLOCK_BYTES, size - at);
             file.readFully(block, 0, length);
             if (!isBlank(block, length)) {

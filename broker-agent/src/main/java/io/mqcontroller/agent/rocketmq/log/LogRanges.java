@@ -76,6 +76,26 @@ public final class LogRanges implements OwnLog {
         return sums;
     }
 
+    /**
+     * RocketMQ's start takes a message for whole if its body and its lengths are, though properties follow them. What is missing of
+     * those reads as zeros, with which hardly any whole message ends.
+     */
+    @Override
+    public long surelyWholeUntil() {
+        long end = end();
+        if (end == begin() || !Arrays.equals(read(end - 1, 1), new byte[1])) {
+            return end;
+        }
+        long offset = end - end % fileSize();
+        for (long size = sizeAt(offset); size > 0; size = sizeAt(offset)) {
+            if (offset + size == end) {
+                return offset;
+            }
+            offset += size;
+        }
+        return end;
+    }
+
     @Override
     public byte[] messageAt(long offset) {
         long size = sizeAt(offset);

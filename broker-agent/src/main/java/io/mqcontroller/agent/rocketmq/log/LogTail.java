@@ -38,11 +38,21 @@ public final class LogTail {
                 Math.max(from, store.getMinPhyOffset()),
                 store.getMaxPhyOffset(),
                 fileSize,
-                offset -> sizeAt(store.getCommitLog(), offset));
+                offset -> sizeAt(store.getCommitLog(), offset, true));
         if (unreadable.isPresent()) {
             truncation.cut(store, unreadable.getAsLong());
         }
         return unreadable;
+    }
+
+    /** Where the last whole message ends, if more follows: a slave copies in batches that end anywhere. */
+    public static OptionalLong halfMessage(DefaultMessageStore store) {
+        LogRanges log = new LogRanges(store);
+        return firstUnreadable(
+                Math.max(store.getReputFromOffset(), log.begin()),
+                log.end(),
+                log.fileSize(),
+                offset -> sizeAt(store.getCommitLog(), offset, false));
     }
 
     static OptionalLong firstUnreadable(long from, long end, long fileSize, Reader log) {
@@ -57,14 +67,14 @@ public final class LogTail {
         return OptionalLong.empty();
     }
 
-    private static long sizeAt(CommitLog log, long offset) {
+    private static long sizeAt(CommitLog log, long offset, boolean checksBody) {
         SelectMappedBufferResult part = log.getData(offset);
         if (part == null) {
             return Reader.UNREADABLE;
         }
         try {
             ByteBuffer bytes = part.getByteBuffer();
-            DispatchRequest message = log.checkMessageAndReturnSize(bytes, true, false);
+            DispatchRequest message = log.checkMessageAndReturnSize(bytes, checksBody, false);
             return message.isSuccess() ? message.getMsgSize() : Reader.UNREADABLE;
         } catch (InternalError noPage) {
             return Reader.UNREADABLE;

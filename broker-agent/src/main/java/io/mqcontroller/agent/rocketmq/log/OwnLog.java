@@ -17,4 +17,7 @@ interface OwnLog {
 
     /** The message that begins there; the header where the rest of a file is empty; nothing if it can't be read. */
     byte[] messageAt(long offset);
+
+    /** Where the last message begins, if its end may never have been written; else where the log ends. */
+    long surelyWholeUntil();
 }

@@ -56,8 +56,8 @@ final class TruncatedTails {
         Files.createDirectories(tail);
         for (MappedFile file :
                 List.copyOf(store.getCommitLog().getMappedFileQueue().getMappedFiles())) {
-            if (file.getFileFromOffset() >= from) {
-                // The log removes its name of the file only.
+            if (file.getFileFromOffset() > from) {
+                // The log removes its name of the file only; the file in which it ends it erases.
                 link(tail.resolve(name(file.getFileFromOffset())), Path.of(file.getFileName()));
             } else if (file.getFileFromOffset() + file.getFileSize() > from) {
                 copy(

@@ -50,6 +50,11 @@ public record NumberLog(long begin, List<Long> messages, List<Start> starts, boo
     }
 
     @Override
+    public long surelyWholeUntil() {
+        return end();
+    }
+
+    @Override
     public long fileSize() {
         return FILE_SIZE;
     }

@@ -1,0 +1,44 @@
+package io.mqcontroller.agent.rocketmq.log;
+
+import java.nio.ByteBuffer;
+import org.apache.rocketmq.store.CommitLogDispatcher;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Puts the message into its queue that RocketMQ skips when it loads a store after an orderly stop. Queues end at the confirm offset
+ * then. RocketMQ adds the messages that begin behind it, but not the one that begins at it, and a queue takes no message after a later
+ * one: no consumer would ever get that message from this replica.
+ */
+public final class SkippedMessageDispatcher implements CommitLogDispatcher {
+    private final DefaultMessageStore store;
+    private boolean done;
+
+    private SkippedMessageDispatcher(DefaultMessageStore store) {
+        this.store = store;
+    }
+
+    /** Before the store is loaded. */
+    public static void addTo(DefaultMessageStore store) {
+        store.getDispatcherList().addFirst(new SkippedMessageDispatcher(store));
+    }
+
+    @Override
+    public void dispatch(DispatchRequest next) throws RocksDBException {
+        // A store counts as shut down until it is started.
+        if (done || !store.isShutdown() || next.getCommitLogOffset() <= confirmed()) {
+            return;
+        }
+        done = true;
+        byte[] message = new LogRanges(store).messageAt(confirmed());
+        DispatchRequest skipped = store.checkMessageAndReturnSize(ByteBuffer.wrap(message), false, false, false);
+        if (skipped.isSuccess() && skipped.getMsgSize() > 0) {
+            store.doDispatch(skipped);
+        }
+    }
+
+    private long confirmed() {
+        return store.getStoreCheckpoint().getConfirmPhyOffset();
+    }
+}

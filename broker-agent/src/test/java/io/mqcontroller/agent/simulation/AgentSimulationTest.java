@@ -61,10 +61,13 @@ class AgentSimulationTest {
                 .run();
     }
 
-    /** Unmodified brokers whose epoch file names what is behind the log, and what was cut off it. */
+    /**
+     * An epoch file that names what is behind the log; one that names what was cut off; a former master whose own set holds all of a
+     * later master's.
+     */
     @ParameterizedTest(name = "seed {0}, which is a rare one")
-    @ValueSource(longs = {632_573, 635_136})
-    void comesToRestWithWrongEpochFiles(long seed) {
+    @ValueSource(longs = {632_573, 635_136, 646_155})
+    void bearsWhatUnmodifiedBrokersSeldomDo(long seed) {
         Simulation.of(seed).run();
     }
 

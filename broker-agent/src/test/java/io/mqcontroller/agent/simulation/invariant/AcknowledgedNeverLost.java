@@ -27,7 +27,9 @@ public final class AcknowledgedNeverLost implements Invariant {
     private final List<? extends Broker> brokers;
     private final boolean unclean;
     private final SortedSet<GroupKey> givenUp = new TreeSet<>();
-    private final SortedMap<GroupKey, SyncStateSet> recorded = new TreeMap<>();
+    /** The last set under each masterEpoch. */
+    private final SortedMap<GroupKey, SortedMap<Integer, SyncStateSet>> recorded = new TreeMap<>();
+
     private final SortedMap<GroupKey, List<Acknowledged>> all = new TreeMap<>();
     private final SortedSet<String> haveLost = new TreeSet<>();
 
@@ -38,10 +40,11 @@ public final class AcknowledgedNeverLost implements Invariant {
 
     @Override
     public void onReplayed(String controller, Optional<BrokerGroup> before, BrokerGroup after) {
-        recorded.merge(
-                after.key(),
-                after.syncStateSet(),
-                (known, replayed) -> replayed.epoch() > known.epoch() ? replayed : known);
+        recorded.computeIfAbsent(after.key(), key -> new TreeMap<>())
+                .merge(
+                        after.masterEpoch(),
+                        after.syncStateSet(),
+                        (known, replayed) -> replayed.epoch() > known.epoch() ? replayed : known);
         boolean elected =
                 before.isPresent() && after.master().isPresent() && before.get().masterEpoch() != after.masterEpoch();
         if (unclean
@@ -65,14 +68,15 @@ public final class AcknowledgedNeverLost implements Invariant {
     public void onAcknowledged(Broker broker, int offset, long message, AckRule rule, SortedSet<Long> acking) {
         if (rule == AckRule.ALL_IN_SYNC
                 && !givenUp.contains(broker.group())
-                && (broker.hasAgent() || holdsRecorded(broker.group(), acking))
+                && (broker.hasAgent() || holdsRecorded(broker, acking))
                 && !isLostAlready(broker, offset, message, acking)) {
             of(broker.group()).add(new Acknowledged(offset, message, broker.roleEpoch(), new TreeSet<>(acking)));
         }
     }
 
-    private boolean holdsRecorded(GroupKey group, SortedSet<Long> acking) {
-        return recorded.get(group).members().stream().allMatch(member -> acking.contains(member.value()));
+    private boolean holdsRecorded(Broker master, SortedSet<Long> acking) {
+        return recorded.get(master.group()).get(master.roleEpoch()).members().stream()
+                .allMatch(member -> acking.contains(member.value()));
     }
 
     /** A member's confirmation may have been on its way when the member's machine lost the message. */

@@ -3,6 +3,8 @@ package io.mqcontroller.it.campaign;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -20,18 +22,25 @@ final class Evidence {
         Files.createDirectories(kept);
         Files.writeString(kept.resolve("outcome.txt"), outcome + "\n" + cluster.describe());
         for (var part : cluster.folders().entrySet()) {
-            try (Stream<Path> files = Files.walk(part.getValue())) {
-                for (Path file : files.filter(Evidence::isKept).toList()) {
-                    Path copy = kept.resolve(part.getKey())
-                            .resolve(part.getValue().relativize(file).toString());
-                    Files.createDirectories(copy.getParent());
-                    Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
+            copy(part.getValue(), kept.resolve(part.getKey()));
         }
     }
 
-    private static boolean isKept(Path file) {
-        return Files.isRegularFile(file) && KEPT.stream().anyMatch(file.toString()::endsWith);
+    /** The processes still run, so files come and go meanwhile. */
+    private static void copy(Path from, Path to) throws IOException {
+        try {
+            if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
+                try (Stream<Path> parts = Files.list(from)) {
+                    for (Path part : parts.toList()) {
+                        copy(part, to.resolve(part.getFileName()));
+                    }
+                }
+            } else if (KEPT.stream().anyMatch(from.toString()::endsWith)) {
+                Files.createDirectories(to.getParent());
+                Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (NoSuchFileException gone) {
+            // The rest is worth keeping.
+        }
     }
 }

@@ -123,6 +123,7 @@ public final class AgentBrokerMain {
         BrokerPathConfigHelper.setBrokerConfigPath(arguments.file().toString());
         check(broker, store, properties);
         complete(broker, server, store, auth);
+        store.overruled().ifPresent(notices::add);
         if (arguments.print().isPresent()) {
             notices.forEach(notice -> System.out.println("# " + notice));
             print(arguments.print().get(), parts);

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import java.util.Optional;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /**
@@ -13,6 +14,20 @@ final class AgentStoreConfig extends MessageStoreConfig {
     @Override
     public boolean isAllAckInSyncStateSet() {
         return super.isAllAckInSyncStateSet() || !weakerRuleAllowed;
+    }
+
+    /** After a cut of the log RocketMQ's threads for that count their batches anew, and queues miss messages from then on. */
+    @Override
+    public boolean isEnableBuildConsumeQueueConcurrently() {
+        return false;
+    }
+
+    /** Tells people what the configuration asks for in vain. */
+    Optional<String> overruled() {
+        return super.isEnableBuildConsumeQueueConcurrently()
+                ? Optional.of(
+                        "enableBuildConsumeQueueConcurrently is taken for false: queues would miss messages after a failover")
+                : Optional.empty();
     }
 
     /** Whether the configuration asks for "all in sync", whichever rule is in force. */

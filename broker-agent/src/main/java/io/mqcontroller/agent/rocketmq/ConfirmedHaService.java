@@ -117,14 +117,14 @@ final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     /**
-     * Cuts off half a message, before this broker leads or connects; where and when RocketMQ does, but by {@link StoreTruncation}.
+     * Cuts off half a message, before this broker leads or connects; as RocketMQ does, but by {@link StoreTruncation}.
      *
      * @return where the log ends now; -1 if it was not looked at
      */
     @Override
     public long truncateInvalidMsg() {
         DefaultMessageStore store = getDefaultMessageStore();
-        if (store.dispatchBehindBytes() <= 0) {
+        if (store.dispatchBehindBytes() <= 0 && store.getReputFromOffset() <= store.getMaxPhyOffset()) {
             return -1;
         }
         LogTail.halfMessage(store).ifPresent(begin -> StoreTruncation.cut(store, begin));

@@ -54,21 +54,18 @@ final class StoreTruncation {
 
     private static void shorten(DefaultMessageStore store, long end) throws IOException, RocksDBException {
         long reached = store.getReputFromOffset();
-        // With enableBuildConsumeQueueConcurrently it is one of several threads, and is left to RocketMQ.
-        boolean alone =
-                StoreInternals.dispatcher(store).getClass().getSimpleName().equals("ReputMessageService");
-        if (alone) {
-            stopDispatcherAtTheEnd(store);
-        }
+        long confirmed = store.getConfirmOffset();
+        stopDispatcherAtTheEnd(store);
         try {
-            truncate(store, end);
-            if (alone || reached >= end) {
-                eraseBehindQueues(store);
-            }
+            // After the cut RocketMQ reads messages from the confirm offset on. If that lies within one, as batches end
+            // anywhere, it
+            // fails before it has started the new thread.
+            store.setConfirmOffset(end);
+            store.truncateDirtyFiles(end);
+            eraseBehindQueues(store);
         } finally {
-            if (alone) {
-                StoreInternals.dispatchFrom(store, Math.min(reached, end));
-            }
+            store.setConfirmOffset(Math.min(confirmed, end));
+            StoreInternals.dispatchFrom(store, Math.min(reached, end));
         }
     }
 
@@ -81,19 +78,5 @@ final class StoreTruncation {
             LockSupport.parkNanos(LOOK_NANOS);
         }
         StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
-    }
-
-    /**
-     * After the cut RocketMQ reads messages from the confirm offset on. If that lies within one, as batches end anywhere, it fails
-     * before it has started the new thread, and nothing gets into the queues any more.
-     */
-    private static void truncate(DefaultMessageStore store, long end) throws RocksDBException {
-        long confirmed = store.getConfirmOffset();
-        store.setConfirmOffset(end);
-        try {
-            store.truncateDirtyFiles(end);
-        } finally {
-            store.setConfirmOffset(Math.min(confirmed, end));
-        }
     }
 }

@@ -34,7 +34,6 @@ import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.config.BrokerRole;
-import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
@@ -83,7 +82,10 @@ final class StoreReplica implements AutoCloseable {
     }
 
     private StoreReplica open(BrokerRole role, long brokerId) throws Exception {
-        MessageStoreConfig config = new MessageStoreConfig();
+        AgentStoreConfig config = new AgentStoreConfig();
+        config.useAllInSync(false);
+        // If it were heeded, no queue would be whole after a cut.
+        config.setEnableBuildConsumeQueueConcurrently(true);
         config.setStorePathRootDir(folder.toString());
         config.setStorePathCommitLog(folder.resolve("commitlog").toString());
         config.setStorePathEpochFile(folder.resolve("epochs").toString());

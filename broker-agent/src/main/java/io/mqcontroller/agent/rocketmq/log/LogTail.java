@@ -48,11 +48,16 @@ public final class LogTail {
     /** Where the last whole message ends, if more follows: a slave copies in batches that end anywhere. */
     public static OptionalLong halfMessage(DefaultMessageStore store) {
         LogRanges log = new LogRanges(store);
-        return firstUnreadable(
-                Math.max(store.getReputFromOffset(), log.begin()),
-                log.end(),
-                log.fileSize(),
-                offset -> sizeAt(store.getCommitLog(), offset, false));
+        long end = log.end();
+        long lastFile = end - end % log.fileSize();
+        long dispatched = store.getReputFromOffset();
+        // The empty rest of a file is copied like a message. 5.3.0 takes a part of it for all, and goes on to the next
+        // file.
+        long from = dispatched > end ? lastFile : Math.max(dispatched, log.begin());
+        return firstUnreadable(from, end, log.fileSize(), offset -> {
+            long size = sizeAt(store.getCommitLog(), offset, false);
+            return size == Reader.END_OF_FILE && offset >= lastFile ? Reader.UNREADABLE : size;
+        });
     }
 
     static OptionalLong firstUnreadable(long from, long end, long fileSize, Reader log) {

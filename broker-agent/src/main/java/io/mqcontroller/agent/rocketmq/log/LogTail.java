@@ -51,8 +51,7 @@ public final class LogTail {
         long end = log.end();
         long lastFile = end - end % log.fileSize();
         long dispatched = store.getReputFromOffset();
-        // The empty rest of a file is copied like a message. 5.3.0 takes a part of it for all, and goes on to the next
-        // file.
+        // The empty rest of a file is copied like a message. 5.3.0 takes a part of it for all, and skips it.
         long from = dispatched > end ? lastFile : Math.max(dispatched, log.begin());
         return firstUnreadable(from, end, log.fileSize(), offset -> {
             long size = sizeAt(store.getCommitLog(), offset, false);

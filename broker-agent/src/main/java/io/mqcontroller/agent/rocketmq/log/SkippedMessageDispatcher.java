@@ -26,8 +26,9 @@ public final class SkippedMessageDispatcher implements CommitLogDispatcher {
 
     @Override
     public void dispatch(DispatchRequest next) throws RocksDBException {
-        // A store counts as shut down until it is started.
-        if (done || !store.isShutdown() || next.getCommitLogOffset() <= confirmed()) {
+        // A store counts as shut down until it is started, and again while it stops.
+        done = done || !store.isShutdown();
+        if (done || next.getCommitLogOffset() <= confirmed()) {
             return;
         }
         done = true;

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One run: starts the cluster of a plan, has clients work while the incidents of the plan happen, heals everything, and looks
@@ -110,10 +112,8 @@ final class Campaign {
         if (group.allHaveAgents()) {
             check(group.name() + ": brokers take turns", ofGroup::checkTurns);
         }
-        List<Send> againstTheRule = lost.stream()
-                .filter(send ->
-                        group.allAck() || group.allHaveAgents() && !ofGroup.isOfItsLast(send, LAST_OF_A_MASTER_MS))
-                .toList();
+        List<Send> againstTheRule =
+                lost.stream().filter(send -> !mayBeLost(number, send)).toList();
         if (!againstTheRule.isEmpty()) {
             violations.add(group.name() + ": " + againstTheRule.size() + " acknowledged and gone, the first "
                     + againstTheRule.get(0));
@@ -123,6 +123,19 @@ final class Campaign {
             check(group.name() + ": all replicas know the newest epoch", () -> awaitEqualEpochs(number));
         }
         return new GroupOutcome(group, ofGroup.acknowledged(), lost.size(), bothAtOnce, ofGroup.longestSilenceMs());
+    }
+
+    private boolean mayBeLost(int number, Send send) {
+        GroupPlan group = plan.groups().get(number);
+        TwoSides ofGroup = clients.sides().get(number);
+        if (!group.allAck()) {
+            return !group.allHaveAgents() || ofGroup.isOfItsLast(send, LAST_OF_A_MASTER_MS);
+        }
+        return ofGroup.isOfItsLast(send, LAST_OF_A_MASTER_MS)
+                && IntStream.range(0, group.replicas().size())
+                        .filter(i -> group.replicas().get(i).dropsSlavesUnasked())
+                        .anyMatch(i ->
+                                ofGroup.sends(cluster.brokers(number).get(i)).contains(send));
     }
 
     private void awaitEqualLogs(int number) {
@@ -146,7 +159,11 @@ final class Campaign {
     }
 
     private void checkConsumers() {
-        Set<String> mayLose = plan.names(group -> !group.allAck());
+        // Where messages were lost, checkMessages has judged that.
+        Set<String> mayLose = groups.stream()
+                .filter(group -> !group.plan().allAck() || group.lost() > 0)
+                .map(group -> group.plan().name())
+                .collect(Collectors.toSet());
         Traffic traffic = clients.traffic();
         check("all that was acknowledged is consumed", () -> cluster.groups()
                 .get(0)

@@ -33,6 +33,11 @@ record GroupPlan(
 
     /** One broker. */
     record ReplicaPlan(String release, boolean agent) {
+        /** Such a master goes on alone when its slaves have left it for its successor, whatever its rule. */
+        boolean dropsSlavesUnasked() {
+            return !agent && release.equals(NEWEST);
+        }
+
         @Override
         public String toString() {
             return release + (agent ? " with the agent" : " unmodified");

@@ -198,11 +198,7 @@ final class Course {
                 && members().stream().allMatch(node -> node.appliedIndex() == leading.commitIndex());
     }
 
-    /** The members of the leader's configuration. Nodes that were removed, or never added, are left out. */
     private List<SimNode> members() {
-        RaftStatus leading = leader().status();
-        return nodes.stream()
-                .filter(node -> leading.configuration().isMember(node.id()))
-                .toList();
+        return simulation.membersOf(leader());
     }
 }

@@ -69,6 +69,11 @@ final class SimClient {
         return ending && outstanding.isEmpty() && lastWritesWanted == 0 && lastReadsWanted == 0;
     }
 
+    /** In the end a deadline runs, which the search for one member among nine that were removed would use up. */
+    private SimNode guess() {
+        return ending ? simulation.anyMember(chance) : simulation.anyNode(chance);
+    }
+
     private void nextLater() {
         if (!nextDue) {
             nextDue = true;
@@ -119,7 +124,7 @@ final class SimClient {
         final void attempt() {
             attempts++;
             int attempt = attempts;
-            SimNode node = leader.map(simulation::node).orElseGet(() -> simulation.anyNode(chance));
+            SimNode node = leader.map(simulation::node).orElseGet(SimClient.this::guess);
             travel(() -> ask(node, answerTo(attempt)));
             maybeReplay();
             long patienceMs = (1 + lastAttemptsInVain) * chance.between(plan.timeoutMs() / 2, plan.timeoutMs());

@@ -177,6 +177,18 @@ public final class Simulation {
         return chance.oneOf(nodes);
     }
 
+    /** One of the leader's configuration; any node while there is no leader. */
+    SimNode anyMember(Chance chance) {
+        return chance.oneOf(leader().map(this::membersOf).orElse(nodes));
+    }
+
+    /** The members of this node's configuration. Nodes that were removed, or never added, are left out. */
+    List<SimNode> membersOf(SimNode leader) {
+        return nodes.stream()
+                .filter(node -> leader.status().configuration().isMember(node.id()))
+                .toList();
+    }
+
     /** The running leader of the highest term. */
     Optional<SimNode> leader() {
         SimNode leader = null;

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.tables.OffsetChanges;
 import io.mqcontroller.agent.tables.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
@@ -16,6 +17,8 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.SubscriptionGroupWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
+import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 
 /**
  * Copies the tables of one master for as long as it is followed, on a thread of its own. A master with an agent tells
@@ -36,6 +39,7 @@ final class MetadataSync implements Runnable {
     private final ConfigTables config;
     private final ProgressTables progress;
     private final OptionalTables optional;
+    private final LogBarrier barrier;
     private final Throttle fetchThrottle = new Throttle(1_000);
     private final Throttle configThrottle = new Throttle(1_000);
     private final Throttle delayThrottle = new Throttle(1_000);
@@ -43,7 +47,21 @@ final class MetadataSync implements Runnable {
 
     private boolean hasAgent = true;
     private Revision known = Revision.NONE;
+
+    /** The hand-over as of which all tables are here. */
     private long handOver;
+
+    /** The same for offsets and progress, which wait for the log; empty: they were never here. */
+    private OptionalLong offsetsAsOf = OptionalLong.empty();
+
+    /** The same for all other tables. */
+    private OptionalLong othersAsOf = OptionalLong.empty();
+
+    /** Takes what was read last of the master's progress. */
+    private Throttle.Task takeProgress;
+
+    /** Takes the offsets of a master without an agent; null: no new ones were read. */
+    private Throttle.Task takeFetched;
     /**
      * Which pairs of topic and group the master has, while it tells of all; null: it tells of changes. A master without
      * any pairs has lost them, and the table here is the better copy.
@@ -63,6 +81,7 @@ final class MetadataSync implements Runnable {
         config = new ConfigTables(broker);
         progress = new ProgressTables(broker);
         optional = new OptionalTables(broker, master, progress, this::change);
+        barrier = new LogBarrier(master::logEnd, this::copiedEnd, ASK_PERIOD_MS);
     }
 
     String master() {
@@ -141,19 +160,35 @@ final class MetadataSync implements Runnable {
             return;
         }
         ChangesReply reply = ChangesReply.parse(master.bodyOf(response));
-        change(() -> takeOffsets(reply.offsets()));
         caughtUp = reply.offsets().complete();
-        if (caughtUp) {
-            boolean all = !complete || reply.handOver() != handOver;
-            if (!reply.topics().equals(config.topicsVersion())
-                    || !reply.groups().equals(config.groupsVersion())) {
-                configThrottle.run(all, this::copyConfig);
-            }
-            copyProgress(all);
-            restThrottle.run(all, optional::copy);
-            handOver = reply.handOver();
-            complete = true;
+        OptionalLong asOf = OptionalLong.of(reply.handOver());
+        boolean all = !asOf.equals(othersAsOf);
+        offer(() -> takeOffsets(reply.offsets()), caughtUp ? asOf : offsetsAsOf, all);
+        if (!reply.topics().equals(config.topicsVersion()) || !reply.groups().equals(config.groupsVersion())) {
+            configThrottle.run(all, this::copyConfig);
         }
+        restThrottle.run(all, optional::copy);
+        othersAsOf = asOf;
+        offsetsAsOf.ifPresent(number -> handOver = number);
+        complete = offsetsAsOf.isPresent();
+    }
+
+    /** Takes these offsets, and the progress with delayed messages, when the log has got as far. */
+    private void offer(Throttle.Task takeOffsets, OptionalLong asOf, boolean freshProgress) throws Exception {
+        delayThrottle.run(freshProgress, () -> takeProgress = progress.readFrom(master.address()));
+        Throttle.Task takeThisProgress = takeProgress;
+        barrier.offer(() -> change(() -> {
+            takeOffsets.run();
+            takeThisProgress.run();
+            offsetsAsOf = asOf;
+        }));
+    }
+
+    /** Until copying has begun, the log may hold what the master does not have. */
+    private long copiedEnd() {
+        HAClient copying = broker.getMessageStore().getHaService().getHAClient();
+        boolean agrees = complete || (copying != null && copying.getCurrentState() == HAConnectionState.TRANSFER);
+        return agrees ? broker.getMessageStore().getMaxPhyOffset() : -1;
     }
 
     private void takeOffsets(OffsetChanges.Page page) {
@@ -174,16 +209,18 @@ final class MetadataSync implements Runnable {
     }
 
     private void fetch() throws Exception {
-        boolean all = !complete;
-        fetchThrottle.run(all, this::fetchOffsets);
-        copyProgress(all);
-        restThrottle.run(all, () -> {
+        fetchThrottle.run(false, this::fetchOffsets);
+        if (takeFetched != null) {
+            offer(takeFetched, OptionalLong.of(handOver), true);
+            takeFetched = null;
+        }
+        restThrottle.run(false, () -> {
             copyConfig();
             optional.copy();
             // The master may have been upgraded.
             hasAgent = true;
         });
-        complete = true;
+        complete = offsetsAsOf.isPresent();
         rest();
     }
 
@@ -191,7 +228,7 @@ final class MetadataSync implements Runnable {
         byte[] body = master.fetch(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
         ConsumerOffsetManager theirs = new ConsumerOffsetManager();
         theirs.decode(new String(body, StandardCharsets.UTF_8));
-        change(() -> offsets.apply(theirs.getOffsetTable()));
+        takeFetched = () -> offsets.apply(theirs.getOffsetTable());
     }
 
     private void copyConfig() throws Exception {
@@ -200,14 +237,6 @@ final class MetadataSync implements Runnable {
         change(() -> {
             config.takeTopics(topics);
             config.takeGroups(groups);
-        });
-    }
-
-    private void copyProgress(boolean atOnce) throws Exception {
-        delayThrottle.run(atOnce, () -> {
-            String delays = progress.delayOffsetsOf(master.address());
-            change(() -> progress.takeDelayOffsets(delays));
-            progress.copyTimerCheckpoint();
         });
     }
 }

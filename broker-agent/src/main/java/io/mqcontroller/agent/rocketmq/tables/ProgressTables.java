@@ -1,12 +1,16 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.loadbalance.MessageRequestModeManager;
+import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.protocol.body.SetMessageRequestModeRequestBody;
 import org.apache.rocketmq.store.config.StorePathConfigHelper;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerMetrics;
 
 /** Copies the master's progress with delayed messages, and the smaller tables that RocketMQ copies as well. */
@@ -18,7 +22,17 @@ final class ProgressTables {
         this.broker = broker;
     }
 
-    String delayOffsetsOf(String master) throws Exception {
+    /** Reads how far the master is with delayed and timed messages; the task makes that this broker's progress. */
+    Throttle.Task readFrom(String master) throws Exception {
+        String delays = delayOffsetsOf(master);
+        Optional<TimerCheckpoint> timers = hasTimers() ? timerCheckpointOf(master) : Optional.empty();
+        return () -> {
+            takeDelayOffsets(delays);
+            timers.ifPresent(this::takeTimerCheckpoint);
+        };
+    }
+
+    private String delayOffsetsOf(String master) throws Exception {
         String theirs = broker.getBrokerOuterAPI().getAllDelayOffset(master);
         if (theirs == null || theirs.isBlank()) {
             throw new IllegalStateException(master + " has answered without delay offsets; those here stay");
@@ -26,7 +40,7 @@ final class ProgressTables {
         return theirs;
     }
 
-    void takeDelayOffsets(String theirs) throws IOException {
+    private void takeDelayOffsets(String theirs) throws IOException {
         if (!theirs.equals(delayOffsets)) {
             String root = broker.getMessageStoreConfig().getStorePathRootDir();
             MixAll.string2File(theirs, StorePathConfigHelper.getDelayOffsetStorePath(root));
@@ -37,9 +51,25 @@ final class ProgressTables {
         }
     }
 
-    /** RocketMQ's own copying; it writes failures into the log and goes on. */
-    void copyTimerCheckpoint() {
-        broker.getSlaveSynchronize().syncTimerCheckPoint();
+    private Optional<TimerCheckpoint> timerCheckpointOf(String master) throws Exception {
+        try {
+            return Optional.of(broker.getBrokerOuterAPI().getTimerCheckPoint(master));
+        } catch (MQBrokerException hasNoTimers) {
+            return Optional.empty();
+        }
+    }
+
+    private void takeTimerCheckpoint(TimerCheckpoint theirs) {
+        TimerMessageStore timer = broker.getTimerMessageStore();
+        // A slave that acts as master has a progress of its own.
+        if (!timer.isShouldRunningDequeue()) {
+            TimerCheckpoint own = broker.getTimerCheckpoint();
+            own.setMasterTimerQueueOffset(theirs.getMasterTimerQueueOffset());
+            own.setLastReadTimeMs(theirs.getLastReadTimeMs());
+            // Or the timer's next flush would put its own time back.
+            timer.syncLastReadTimeMs();
+            own.getDataVersion().assignNewOne(theirs.getDataVersion());
+        }
     }
 
     ConcurrentHashMap<String, ConcurrentHashMap<String, SetMessageRequestModeRequestBody>> requestModesOf(String master)

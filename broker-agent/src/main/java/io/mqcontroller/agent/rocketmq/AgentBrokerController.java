@@ -60,6 +60,7 @@ final class AgentBrokerController extends BrokerController {
     private final ControllerAccess login;
     private final WritePermit permit = new WritePermit(this::revokedEpoch);
     private final WritesInProgress writes = new WritesInProgress(permit);
+    private final MasterServices services = new MasterServices(this, writes);
     private final AnswerGate gate = new AnswerGate(writes);
     private final SendRelay relay =
             new SendRelay(() -> getBrokerOuterAPI().getRemotingClient(), this::otherMaster, SendRelay.Limits.DEFAULT);
@@ -213,6 +214,10 @@ final class AgentBrokerController extends BrokerController {
         return super.getBrokerAddr();
     }
 
+    MasterServices services() {
+        return services;
+    }
+
     /** The address that moves with the master's role. */
     MovingAddress movingAddress() {
         return movingAddress;
@@ -257,7 +262,14 @@ final class AgentBrokerController extends BrokerController {
     @Override
     public void registerMessageStoreHook() {
         super.registerMessageStoreHook();
-        getMessageStore().getPutMessageHookList().add(0, new PermitHook(writes));
+        // Before RocketMQ's, which give a delayed message another topic.
+        getMessageStore()
+                .getPutMessageHookList()
+                .addAll(
+                        0,
+                        List.of(
+                                new PermitHook(writes, StoreHealth.of(getMessageStore()), services::areRunning),
+                                new SentBackHook(writes)));
     }
 
     @Override
@@ -394,6 +406,7 @@ final class AgentBrokerController extends BrokerController {
         try {
             giveRoleBack();
         } finally {
+            services.close(smallFiles);
             if (connecting != null) {
                 connecting.cancel(false);
             }

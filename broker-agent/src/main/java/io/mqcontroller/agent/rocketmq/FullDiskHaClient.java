@@ -24,6 +24,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
+    private final DiskReserve reserve;
     private HaHandshake handshake;
 
     FullDiskHaClient(
@@ -37,6 +38,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
         this.store = store;
         this.epochs = epochs;
         this.preparation = preparation;
+        reserve = new DiskReserve(store);
     }
 
     /** Connects only when the log agrees with the master's; if not, this thread tries again later. */
@@ -45,6 +47,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
         String master = getMasterAddress();
         boolean known = master != null && !master.isEmpty() && getHaMasterAddress() != null;
         return known
+                && !reserve.isReached()
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
                 && super.connectMaster();
     }
@@ -53,6 +56,9 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     public void init() throws IOException {
         super.init();
         StoreInternals.afterEachRead(this, read -> {
+            if (reserve.isReached()) {
+                throw new IllegalStateException("the disk is all but full; copying goes on when there is room");
+            }
             if (getCurrentState() == HAConnectionState.HANDSHAKE) {
                 HaHandshake.parse(read).ifPresent(this::onHandshake);
             }

@@ -12,7 +12,6 @@ import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +81,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         this.writes = writes;
         peers = new PeerClient(() -> broker.getBrokerOuterAPI().getRemotingClient());
         tables = new BrokerTables(broker, () -> leading != null);
-        health = new StoreHealth(Path.of(storeConfig.getStorePathRootDir()), () -> broker.getMessageStore()
-                .getRunningFlags());
+        health = StoreHealth.of(broker.getMessageStore());
     }
 
     @Override
@@ -161,9 +159,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             tables.follow(null);
             require(atOnce(() -> replication.changeToMaster(role.epoch())), "master", role.epoch());
             broker.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
-            storeConfig.setBrokerRole(BrokerRole.SYNC_MASTER);
             readableUntil = broker.getMessageStore().getMaxPhyOffset();
-            broker.changeSpecialServiceStatus(true);
+            broker.services().start();
         }
         leading = role;
         announce(role.epoch());
@@ -228,7 +225,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
      * before the broker stops being one.
      */
     private void stopWriting() throws InterruptedException {
-        broker.changeSpecialServiceStatus(false);
+        broker.services().stop();
         if (!writes.awaitNone(WRITES_END_WITHIN_MS)) {
             throw new IllegalStateException("a write that began before the broker was fenced has not ended within "
                     + WRITES_END_WITHIN_MS + " ms; a slave's log could get what its master does not have");

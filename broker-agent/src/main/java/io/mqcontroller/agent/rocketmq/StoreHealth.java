@@ -7,21 +7,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.RunningFlags;
 
 /**
  * Checks whether a store would take a master's writes: the disk must take a byte, and RocketMQ must not have stopped
- * taking messages of its own accord, as it does long before the last byte is used. Only elections go by this. A slave
- * with a problem copies on, as far as it can, and stays in the SyncStateSet.
+ * taking messages of its own accord, as it does long before the last byte is used. A slave with a problem copies on,
+ * up to the {@link DiskReserve}, and stays in the SyncStateSet.
  */
 final class StoreHealth {
     private final Path folder;
     private final Supplier<RunningFlags> flags;
+    private final BooleanSupplier nearlyFull;
 
-    StoreHealth(Path folder, Supplier<RunningFlags> flags) {
+    StoreHealth(Path folder, Supplier<RunningFlags> flags, BooleanSupplier nearlyFull) {
         this.folder = folder;
         this.flags = flags;
+        this.nearlyFull = nearlyFull;
+    }
+
+    static StoreHealth of(MessageStore store) {
+        return new StoreHealth(
+                Path.of(store.getMessageStoreConfig().getStorePathRootDir()),
+                store::getRunningFlags,
+                new DiskReserve(store)::isReached);
+    }
+
+    /** Whether a message may be appended now. Writes nothing to find out. */
+    boolean takesWrites() {
+        return flags.get().isWriteable() && !nearlyFull.getAsBoolean();
     }
 
     /** The reason why the store would not take writes, if there is one. Blocks as long as the disk does. */
@@ -49,7 +65,9 @@ final class StoreHealth {
         RunningFlags now = flags.get();
         // Until its first role every broker is fenced, whatever the state of its store.
         if (now.isWriteable() || now.isFenced()) {
-            return Optional.empty();
+            return nearlyFull.getAsBoolean()
+                    ? Optional.of("its store can't be written: the disk is all but full")
+                    : Optional.empty();
         }
         return Optional.of("RocketMQ takes no messages: " + cause(now));
     }

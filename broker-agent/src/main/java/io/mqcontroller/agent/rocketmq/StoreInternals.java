@@ -5,10 +5,12 @@ import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.common.CountDownLatch2;
 import org.apache.rocketmq.common.ServiceThread;
 import org.apache.rocketmq.remoting.RemotingServer;
@@ -28,6 +30,7 @@ import org.apache.rocketmq.store.ha.io.AbstractHAReader;
 import org.apache.rocketmq.store.plugin.AbstractPluginMessageStore;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
  * Reaches by reflection into private parts of Apache's store and ports. A part that is not as expected stops the start, with the
@@ -108,6 +111,19 @@ final class StoreInternals {
     static void dispatchFrom(DefaultMessageStore store, long offset) {
         ServiceThread dispatcher = dispatcher(store);
         set(dispatcher.getClass(), dispatcher, "reputFromOffset", offset);
+    }
+
+    /** What is due before this time is delivered at once from now on, and not put into the wheel. */
+    static void advanceWriteTime(TimerMessageStore timer, long timeMs) {
+        if ((long) get(TimerMessageStore.class, timer, "currWriteTimeMs") < timeMs) {
+            set(TimerMessageStore.class, timer, "currWriteTimeMs", timeMs);
+        }
+    }
+
+    /** As RocketMQ does on a slave. */
+    static void clear(PopBufferMergeService popped) {
+        ((Map<?, ?>) get(PopBufferMergeService.class, popped, "buffer")).clear();
+        ((Map<?, ?>) get(PopBufferMergeService.class, popped, "commitOffsets")).clear();
     }
 
     /** Nothing for a queue in RocksDB. */

@@ -34,6 +34,11 @@ final class WritesInProgress {
         running.decrementAndGet();
     }
 
+    /** Whether this thread is storing what a client has sent. */
+    boolean hasBegunHere() {
+        return begunHere.get();
+    }
+
     /** Whether a write that comes now would get a ticket. */
     boolean mayBegin() {
         return permit.enter() != WritePermit.REFUSED;

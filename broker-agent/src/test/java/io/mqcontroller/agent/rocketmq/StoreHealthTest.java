@@ -20,7 +20,7 @@ class StoreHealthTest {
     private final RunningFlags flags = new RunningFlags();
 
     private Optional<String> problem() {
-        return new StoreHealth(folder, () -> flags).problem();
+        return new StoreHealth(folder, () -> flags, () -> false).problem();
     }
 
     /** The causes for which RocketMQ refuses messages, each with a word from the expected text. */

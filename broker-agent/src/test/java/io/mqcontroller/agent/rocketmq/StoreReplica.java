@@ -142,6 +142,10 @@ final class StoreReplica implements AutoCloseable {
     }
 
     PutMessageStatus write(String body, Map<String, String> properties) {
+        return store.putMessage(message(body, properties)).getPutMessageStatus();
+    }
+
+    static MessageExtBrokerInner message(String body, Map<String, String> properties) {
         MessageExtBrokerInner message = new MessageExtBrokerInner();
         message.setTopic("t");
         message.setQueueId(0);
@@ -151,7 +155,7 @@ final class StoreReplica implements AutoCloseable {
         message.setBornTimestamp(1);
         MessageAccessor.setProperties(message, new HashMap<>(properties));
         message.setPropertiesString(MessageDecoder.messageProperties2String(properties));
-        return store.putMessage(message).getPutMessageStatus();
+        return message;
     }
 
     void lead(int epoch, Set<Long> syncStateSet) throws Exception {
@@ -224,8 +228,9 @@ final class StoreReplica implements AutoCloseable {
 
     /** Waits until this slave has what its master has; its thread is woken as the broker does. */
     void awaitAllOf(StoreReplica master) {
+        // Each time a silent master's port is tried, for which it starts two threads: no more often than in a broker.
         within(this + " has all of " + master)
-                .pollInterval(20, TimeUnit.MILLISECONDS)
+                .pollInterval(master.silent ? 200 : 20, TimeUnit.MILLISECONDS)
                 .until(() -> {
                     if (replication.getHAClient().getCurrentState() == HAConnectionState.READY) {
                         StoreInternals.copyThread(replication.getHAClient()).ifPresent(HaClientWaker::wake);

@@ -159,6 +159,8 @@
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- Scenarios mostly wait: two classes at a time take little more than half as long. -->
           <forkCount>${it.forks}</forkCount>
+          <!-- They only start processes and watch them; the optimizing compiler would take the cores from those. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <!-- The longest class is the first one, so that no fork is left alone with it. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>

@@ -62,13 +62,22 @@ public final class ClientProcess implements AutoCloseable {
                 Long.toString(pollMs));
     }
 
-    /** Sends to each of these brokers until {@link #finish}, master or not, without waiting for answers. */
+    /**
+     * Sends to each of these brokers until {@link #finish}, master or not, without waiting for answers.
+     *
+     * @param largeBytes by which some messages are larger than the others
+     */
     public static ClientProcess direct(
-            Path folder, String topic, String keyPrefix, int ratePerSecond, int timeoutMs, List<String> brokers) {
-        List<String> arguments = new ArrayList<>(
-                List.of("direct", topic, keyPrefix, Integer.toString(ratePerSecond), Integer.toString(timeoutMs)));
+            Path folder, String topic, int ratePerSecond, int timeoutMs, int largeBytes, List<String> brokers) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "direct",
+                topic,
+                topic,
+                Integer.toString(ratePerSecond),
+                Integer.toString(timeoutMs),
+                Integer.toString(largeBytes)));
         arguments.addAll(brokers);
-        return new ClientProcess("direct-" + keyPrefix, folder, arguments.toArray(new String[0]));
+        return new ClientProcess("direct-" + topic, folder, arguments.toArray(new String[0]));
     }
 
     /** As {@link #producer}, but does not wait for answers: it sends on, in turn over so many connections. */
@@ -117,9 +126,9 @@ public final class ClientProcess implements AutoCloseable {
         return new ClientProcess("consumer-" + group, folder, "consume", nameServer, topic, group, "500", mode);
     }
 
-    /** Sends so many of each kind of messages that the broker delivers later, and answers its questions until {@link #finish}. */
-    public static ClientProcess later(Path folder, String nameServer, String topic, int count) {
-        return new ClientProcess("later-" + topic, folder, "later", nameServer, topic, Integer.toString(count));
+    /** Sends messages that the broker delivers later until it gets a line of input, and consumes them until {@link #finish}. */
+    public static ClientProcess later(Path folder, String nameServer, String topic) {
+        return new ClientProcess("later-" + topic, folder, "later", nameServer, topic);
     }
 
     /** Reads all of a topic once; the lines it printed, and what it was doing if it did not come to an end. */

@@ -287,7 +287,8 @@ public final class TestCluster implements AutoCloseable {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(value, condition);
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("not within " + withinSeconds + " s: " + what + "\n" + describe(), e);
+            throw new AssertionError(
+                    "not within " + withinSeconds + " s: " + what + "\n" + e.getMessage() + "\n" + describe(), e);
         }
     }
 

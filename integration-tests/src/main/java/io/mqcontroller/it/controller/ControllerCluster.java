@@ -22,6 +22,9 @@ public final class ControllerCluster implements AutoCloseable {
     private String jvmOptions;
     private String apacheVersion = "5.5.0";
 
+    /** Of the next node that joins: the id of one that was removed is never taken again. */
+    private int nextNumber;
+
     public ControllerCluster(ControllerKind kind, int size, Path folder, Map<String, String> extraKeys) {
         this(kind, size, Placement.LOCAL, folder, extraKeys);
     }
@@ -79,7 +82,8 @@ public final class ControllerCluster implements AutoCloseable {
 
     /** A new node, started so that it waits to be added to the cluster; its configuration names those that are there. */
     public ControllerNode startJoining() {
-        String id = "n" + nodes.size();
+        nextNumber = Math.max(nextNumber, nodes.size());
+        String id = "n" + nextNumber++;
         ControllerNode node = new ControllerNode(kind, id, placement.hostOf(id), folder)
                 .withKey("controllerInitialClusterState", "existing");
         nodes.add(node);

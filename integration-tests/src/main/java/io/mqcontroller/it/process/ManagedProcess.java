@@ -180,6 +180,7 @@ public final class ManagedProcess implements AutoCloseable {
     private void awaitEnd(long withinSeconds) {
         try {
             if (!process.waitFor(withinSeconds, TimeUnit.SECONDS)) {
+                dumpThreads();
                 process.destroyForcibly();
                 throw new IllegalStateException(
                         name + " (pid " + pid() + ") did not end within " + withinSeconds + " s");

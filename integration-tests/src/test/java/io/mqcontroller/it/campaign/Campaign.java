@@ -72,6 +72,7 @@ final class Campaign {
         Incidents incidents = Incidents.run(cluster, plan.incidents());
         story.addAll(incidents.story());
         struck.addAll(incidents.struck());
+        violations.addAll(incidents.notUndone());
         cluster.network().heal();
         phase("is left alone");
         check("everything is upgraded", cluster::upgrade);
@@ -170,8 +171,8 @@ final class Campaign {
                 .await("nothing is missing", 90, () -> traffic.missing(mayLose).isEmpty()));
         clients.later()
                 .ifPresent(later -> check(
-                        "delayed messages and transactions are delivered",
-                        () -> cluster.groups().get(0).await("nothing is missing", 90, later::missing, Set::isEmpty)));
+                        "delayed messages, transactions and retries are consumed",
+                        plan.strikes(IncidentKind.Lane.CLOCKS) ? later::awaitAllThatNoClockHoldsUp : later::awaitAll));
         long stepBackMs = traffic.longestStepBackMs(plan.names(GroupPlan::allHaveAgents));
         if (stepBackMs > REPEATED_WITHIN_MS) {
             violations.add("a consumer was told again what it had heard " + stepBackMs + " ms before the last message");

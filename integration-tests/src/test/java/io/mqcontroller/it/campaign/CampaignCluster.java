@@ -10,6 +10,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
+import io.mqcontroller.it.load.LaterMessages;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Placement;
@@ -73,14 +74,10 @@ final class CampaignCluster implements AutoCloseable {
     }
 
     private TestCluster prepare(GroupPlan plan) {
-        TestCluster.Builder builder = TestCluster.of(plan.name())
+        TestCluster.Builder builder = LaterMessages.servedBy(TestCluster.of(plan.name()))
                 .group(plan.name())
                 .brokers(plan.replicas().size())
                 .placement(placement)
-                .brokerKey("timerWheelEnable", "true")
-                .brokerKey("transactionTimeOut", "1000")
-                .brokerKey("transactionCheckInterval", "2000")
-                .brokerKey("transactionCheckMax", "100")
                 .brokerKey("allAckInSyncStateSet", Boolean.toString(plan.allAck()))
                 .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(plan.outOfSyncMs()));
         if (plan.quickHeartbeats()) {

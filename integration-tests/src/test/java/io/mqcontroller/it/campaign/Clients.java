@@ -3,7 +3,6 @@ package io.mqcontroller.it.campaign;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.calls.ClientHistory;
 import io.mqcontroller.it.client.ClientProcess;
-import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.load.LaterMessages;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.load.TwoSides;
@@ -19,9 +18,11 @@ import java.util.function.Predicate;
 final class Clients implements AutoCloseable {
     private static final String ORDERS = "orders";
     private static final String LATER = "later";
-    private static final int LATER_OF_EACH_KIND = 10;
     private static final int SENDS_PER_S = 30;
     private static final int CALLS_EVERY_MS = 50;
+
+    /** More than a batch of the replication. Only for agents: unmodified brokers are known to fail at half a message. */
+    private static final int LARGE_BYTES = 50_000;
 
     private final Plan plan;
     private final CampaignCluster cluster;
@@ -37,17 +38,17 @@ final class Clients implements AutoCloseable {
 
     /** Returns when each has done something. */
     void start() {
-        for (TestCluster group : cluster.groups()) {
-            sides.add(TwoSides.watch(group, SENDS_PER_S));
+        for (int i = 0; i < plan.groups().size(); i++) {
+            int largeBytes = plan.groups().get(i).allHaveAgents() ? LARGE_BYTES : 0;
+            sides.add(TwoSides.watch(cluster.groups().get(i), SENDS_PER_S, largeBytes));
         }
         createTopic(ORDERS, group -> true);
         traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS));
         Predicate<GroupPlan> losesNothing = group -> group.allAck() && group.allHaveAgents();
         if (!plan.names(losesNothing).isEmpty()) {
             createTopic(LATER, losesNothing);
-            LaterMessages sent = new LaterMessages(cluster.folder(), cluster.nameServer(), LATER, LATER_OF_EACH_KIND);
-            later = Optional.of(sent);
-            cluster.groups().get(0).await("what is due later is sent", 60, sent::areSent);
+            later = Optional.of(new LaterMessages(cluster.groups().get(0), LATER));
+            later.get().awaitMore(1);
         }
         // Strangers can't change anything in a closed cluster, and Apache's controllers give other answers.
         if (!plan.closed() && cluster.controllers().kind().isOurs()) {
@@ -91,6 +92,7 @@ final class Clients implements AutoCloseable {
 
     /** Nothing is sent after this. */
     void stopSending() {
+        later.ifPresent(LaterMessages::stopSending);
         traffic().stopSending();
         sides.forEach(TwoSides::finish);
     }

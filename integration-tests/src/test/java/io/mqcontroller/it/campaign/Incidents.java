@@ -20,6 +20,7 @@ final class Incidents {
     private final CampaignCluster cluster;
     private final List<String> story = Collections.synchronizedList(new ArrayList<>());
     private final List<Incident> struck = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> notUndone = Collections.synchronizedList(new ArrayList<>());
     private final long startNanos = System.nanoTime();
 
     private Incidents(CampaignCluster cluster) {
@@ -47,7 +48,7 @@ final class Incidents {
                 lane.get();
             }
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("an incident can't be undone", failed.getCause());
+            throw new IllegalStateException("an incident has failed", failed.getCause());
         } finally {
             threads.shutdownNow();
         }
@@ -62,6 +63,11 @@ final class Incidents {
     /** Those that happened. */
     List<Incident> struck() {
         return struck;
+    }
+
+    /** As when a process does not end that was asked to. */
+    List<String> notUndone() {
+        return notUndone;
     }
 
     private Void inTurn(List<Incident> lane) throws InterruptedException {
@@ -82,8 +88,12 @@ final class Incidents {
             }
             // What began late, for what was before it took longer, lasts as long all the same.
             TimeUnit.MILLISECONDS.sleep(incident.lengthMs());
-            undo.run();
-            tell(incident + " is over");
+            try {
+                undo.run();
+                tell(incident + " is over");
+            } catch (IllegalStateException | AssertionError failed) {
+                notUndone.add(incident + " could not be undone: " + failed.getMessage());
+            }
         }
         return null;
     }

@@ -33,9 +33,7 @@ public final class DirectLoad implements AutoCloseable {
         List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
         ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), topic, QUEUES, brokers);
         DirectLoad load = new DirectLoad(
-                cluster,
-                topic,
-                ClientProcess.direct(cluster.folder(), topic, topic, RATE_PER_S, SEND_TIMEOUT_MS, brokers));
+                cluster, topic, ClientProcess.direct(cluster.folder(), topic, RATE_PER_S, SEND_TIMEOUT_MS, 0, brokers));
         load.awaitMore(50);
         return load;
     }

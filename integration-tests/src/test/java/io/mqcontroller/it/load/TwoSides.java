@@ -36,23 +36,23 @@ public final class TwoSides implements AutoCloseable {
     /** Read once, by a client of its own. */
     private List<Stored> stored = List.of();
 
-    private TwoSides(TestCluster cluster, String topic, int ratePerS) {
+    private TwoSides(TestCluster cluster, String topic, int ratePerS, int largeBytes) {
         this.cluster = cluster;
         this.topic = topic;
         List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
         ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), topic, QUEUES, brokers);
-        producers = ClientProcess.direct(cluster.folder(), topic, topic, ratePerS, SEND_TIMEOUT_MS, brokers);
+        producers = ClientProcess.direct(cluster.folder(), topic, ratePerS, SEND_TIMEOUT_MS, largeBytes, brokers);
         watch = new GroupWatch(cluster.controllers(), cluster.groupName());
     }
 
     /** Makes a topic on every broker and starts to send to each; returns when the master acknowledges. */
     public static TwoSides watch(TestCluster cluster) {
-        return watch(cluster, RATE_PER_S);
+        return watch(cluster, RATE_PER_S, 0);
     }
 
-    /** The same with so many sends a second to each broker. */
-    public static TwoSides watch(TestCluster cluster, int ratePerS) {
-        TwoSides sides = new TwoSides(cluster, "sides" + TOPICS.incrementAndGet(), ratePerS);
+    /** The same with so many sends a second to each broker, some of which are larger by so many bytes. */
+    public static TwoSides watch(TestCluster cluster, int ratePerS, int largeBytes) {
+        TwoSides sides = new TwoSides(cluster, "sides" + TOPICS.incrementAndGet(), ratePerS, largeBytes);
         sides.awaitMore(cluster.master(), 50);
         return sides;
     }

@@ -201,7 +201,7 @@ class AgentFailoverIT extends ClusterScenario {
                 30,
                 () -> master.lastEpoch().equals(epoch) && slave.lastEpoch().equals(epoch));
         slave.process().freeze();
-        try (ClientProcess client = ClientProcess.direct(cluster.folder(), "tail", "tail", 100, 10_000, addresses)) {
+        try (ClientProcess client = ClientProcess.direct(cluster.folder(), "tail", 100, 10_000, 0, addresses)) {
             cluster.await(
                     "the master holds what the slave does not",
                     30,

@@ -9,6 +9,7 @@ import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
+import io.mqcontroller.it.load.LaterMessages;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Host;
 import java.time.Duration;
@@ -55,6 +56,26 @@ class ClocksAndDelaysIT {
                 failover.heal(120);
             }
             workload.finishAndCheck();
+        }
+    }
+
+    @Test
+    void timedMessagesAreDeliveredAfterAMasterWhoseClockWasAhead() {
+        try (Network network = Network.open();
+                WallClocks clocks = new WallClocks();
+                TestCluster cluster = LaterMessages.servedBy(builder)
+                        .controllers(1)
+                        .placement(clocks.on(network.hostForEach()))
+                        .start();
+                LaterMessages later = LaterMessages.start(cluster, "later")) {
+            clocks.set(cluster.master().host(), Duration.ofHours(1));
+            later.awaitMore(100);
+
+            AgentFailover.killMaster(cluster);
+
+            later.awaitMore(50);
+            later.stopSending();
+            later.awaitAllThatNoClockHoldsUp();
         }
     }
 

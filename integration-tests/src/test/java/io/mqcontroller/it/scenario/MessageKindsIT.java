@@ -6,13 +6,11 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.load.LaterMessages;
 import io.mqcontroller.it.operator.AdminTool;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,22 +25,7 @@ class MessageKindsIT extends ClusterScenario {
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
-                .brokerKey("timerWheelEnable", "true")
-                .brokerKey("transactionTimeOut", "1000")
-                .brokerKey("transactionCheckInterval", "2000")
-                .brokerKey("transactionCheckMax", "100"));
-    }
-
-    /** Delayed messages and transactions that their producer has not decided about are all on the slave, and due there. */
-    @Test
-    void whatIsDueLaterIsDeliveredByTheNextMaster() {
-        createTopic("later");
-        String nameServer = cluster.nameServer().address();
-        try (LaterMessages later = new LaterMessages(cluster.folder(), nameServer, "later", COUNT)) {
-            cluster.await("all is sent", 60, later::areSent);
-            AgentFailover.killMaster(cluster);
-            cluster.await("nothing is missing", 90, later::missing, Set::isEmpty);
-        }
+                .brokerKey("timerWheelEnable", "true"));
     }
 
     @ParameterizedTest

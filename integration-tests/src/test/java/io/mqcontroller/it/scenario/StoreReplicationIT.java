@@ -30,7 +30,7 @@ class StoreReplicationIT {
             "--config=junit.jupiter.execution.parallel.enabled=true",
             "--config=junit.jupiter.execution.parallel.mode.default=concurrent",
             "--config=junit.jupiter.execution.parallel.config.strategy=fixed",
-            "--config=junit.jupiter.execution.parallel.config.fixed.parallelism=12");
+            "--config=junit.jupiter.execution.parallel.config.fixed.parallelism=8");
 
     /** The releases side by side, for the same reason. */
     @Test

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.driver.read;
 
 import io.mqcontroller.it.driver.report.CommandReport;
+import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
@@ -20,16 +21,16 @@ public final class ConsumeCommand {
     private ConsumeCommand() {}
 
     public static void run(String[] args) throws Exception {
-        DefaultMQPushConsumer consumer = start(args);
+        DefaultMQPushConsumer consumer = start(() -> consumer(args));
         CommandReport.line("READY");
         CommandReport.awaitEndOfInput();
         consumer.shutdown();
     }
 
     /** Tries some times: a consumer does not start when the name server is slow to answer, as on a busy machine. */
-    private static DefaultMQPushConsumer start(String[] args) throws MQClientException {
+    static DefaultMQPushConsumer start(Callable<DefaultMQPushConsumer> made) throws Exception {
         for (int tries = 1; ; tries++) {
-            DefaultMQPushConsumer consumer = consumer(args);
+            DefaultMQPushConsumer consumer = made.call();
             try {
                 consumer.start();
                 return consumer;

@@ -24,13 +24,14 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.SendMessageRequestHeader;
 
 /**
- * {@code direct TOPIC KEY_PREFIX RATE_PER_S TIMEOUT_MS ADDRESS...}: sends to every broker named, master or not, without asking
- * any name server, and does not wait for one answer before the next message. So a broker that was frozen finds many of them
+ * {@code direct TOPIC KEY_PREFIX RATE_PER_S TIMEOUT_MS LARGE_BYTES ADDRESS...}: sends to every broker named, master or not, without
+ * asking any name server, and does not wait for one answer before the next message. So a broker that was frozen finds many of them
  * waiting, and two brokers that both acknowledge are seen by one clock. The detail of each line is the address of the broker that
- * stored the message: one that ends passes sends on to another.
+ * stored the message: one that ends passes sends on to another. Each twentieth message is padded with {@code LARGE_BYTES}.
  */
 public final class DirectCommand {
     private static final int QUEUES = 4;
+    private static final int LARGE_EVERY = 20;
     private static final long LOOK_EVERY_MS = 20;
 
     private final NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
@@ -38,6 +39,7 @@ public final class DirectCommand {
     private final String keyPrefix;
     private final long pauseMs;
     private final long timeoutMs;
+    private final String padding;
     private final List<String> addresses;
     private final AtomicInteger unanswered = new AtomicInteger();
 
@@ -46,7 +48,8 @@ public final class DirectCommand {
         keyPrefix = args[1];
         pauseMs = Math.max(1, 1_000 / Integer.parseInt(args[2]));
         timeoutMs = Long.parseLong(args[3]);
-        addresses = List.of(Arrays.copyOfRange(args, 4, args.length));
+        padding = "x".repeat(Integer.parseInt(args[4]));
+        addresses = List.of(Arrays.copyOfRange(args, 5, args.length));
     }
 
     public static void run(String[] args) throws Exception {
@@ -88,7 +91,7 @@ public final class DirectCommand {
             long startMs = System.currentTimeMillis();
             unanswered.incrementAndGet();
             try {
-                client.invokeAsync(address, request(key, (int) (sent % QUEUES)), timeoutMs, new Answer(startMs, key));
+                client.invokeAsync(address, request(key, sent), timeoutMs, new Answer(startMs, key));
             } catch (RemotingConnectException e) {
                 report(startMs, "refused", key, "not connected");
             } catch (InterruptedException e) {
@@ -165,13 +168,13 @@ public final class DirectCommand {
         };
     }
 
-    private RemotingCommand request(String key, int queue) {
+    private RemotingCommand request(String key, long number) {
         SendMessageRequestHeader header = new SendMessageRequestHeader();
         header.setProducerGroup("direct");
         header.setTopic(topic);
         header.setDefaultTopic("TBW102");
         header.setDefaultTopicQueueNums(QUEUES);
-        header.setQueueId(queue);
+        header.setQueueId((int) (number % QUEUES));
         header.setSysFlag(0);
         header.setBornTimestamp(System.currentTimeMillis());
         header.setFlag(0);
@@ -179,7 +182,7 @@ public final class DirectCommand {
         header.setProperties(MessageDecoder.messageProperties2String(
                 Map.of(MessageConst.PROPERTY_KEYS, key, MessageConst.PROPERTY_UNIQ_CLIENT_MESSAGE_ID_KEYIDX, key)));
         RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE, header);
-        request.setBody(key.getBytes(StandardCharsets.UTF_8));
+        request.setBody((number % LARGE_EVERY == 0 ? key + padding : key).getBytes(StandardCharsets.UTF_8));
         return request;
     }
 }

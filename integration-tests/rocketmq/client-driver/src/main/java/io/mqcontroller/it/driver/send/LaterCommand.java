@@ -1,9 +1,13 @@
 package io.mqcontroller.it.driver.send;
 
+import io.mqcontroller.it.driver.read.RetryingConsumers;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
-import org.apache.rocketmq.client.exception.MQClientException;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -11,19 +15,25 @@ import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /**
- * {@code later NAMESRV TOPIC COUNT}: so many messages of each kind that the broker delivers later: with a delay level, with a
- * time, and transactions whose outcome the broker has to ask for. All are due ten seconds after the start. Then it answers the
- * broker's questions until its input ends.
+ * {@code later NAMESRV TOPIC}: sends messages that the broker has to write once more, some seconds later, until a line of input comes.
+ * Then it says {@code SENT}, and answers the broker's questions until its input ends. The tag is the kind:
+ *
+ * <ul>
+ *   <li>{@code level}, {@code timed}: delayed, by a level and by a time;
+ *   <li>{@code asked}: a transaction whose outcome the broker has to ask for, more than once;
+ *   <li>{@code pushed}, {@code popped}: its consumer wants it again. Both consumers run here.
+ * </ul>
  */
 public final class LaterCommand {
-    private static final int TEN_SECONDS_LEVEL = 3;
-    private static final long DELAY_MS = 10_000;
-    private static final int TRIES = 10;
+    private static final List<String> KINDS = List.of("level", "timed", "asked", "pushed", "popped");
+    private static final long PAUSE_MS = 300;
+    private static final int FIVE_SECONDS_LEVEL = 2;
+    private static final long DELAY_MS = 5_000;
 
     private final TransactionMQProducer producer = new TransactionMQProducer("later");
+    private final AtomicLong sent = new AtomicLong();
     private final String topic;
 
     private LaterCommand(String nameServer, String topic) {
@@ -31,61 +41,71 @@ public final class LaterCommand {
         producer.setNamesrvAddr(nameServer);
         producer.setInstanceName("later");
         producer.setPollNameServerInterval(500);
+        // A broker asks only the producers that it has heard of.
+        producer.setHeartbeatBrokerInterval(2_000);
+        producer.setTransactionListener(new SlowTransactions());
     }
 
     public static void run(String[] args) throws Exception {
-        new LaterCommand(args[0], args[1]).run(Integer.parseInt(args[2]));
+        RetryingConsumers consumers = new RetryingConsumers(args[0], args[1]);
+        new LaterCommand(args[0], args[1]).run();
+        consumers.shutdown();
     }
 
-    private void run(int count) throws Exception {
-        long dueMs = System.currentTimeMillis() + DELAY_MS;
-        producer.setTransactionListener(new TransactionListener() {
-            @Override
-            public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
-                return LocalTransactionState.UNKNOW;
-            }
-
-            @Override
-            public LocalTransactionState checkLocalTransaction(MessageExt message) {
-                return System.currentTimeMillis() < dueMs
-                        ? LocalTransactionState.UNKNOW
-                        : LocalTransactionState.COMMIT_MESSAGE;
-            }
-        });
+    private void run() throws Exception {
         producer.start();
-        for (int i = 0; i < count; i++) {
-            Message level = message("level-" + i);
-            level.setDelayTimeLevel(TEN_SECONDS_LEVEL);
-            require(() -> producer.send(level));
-            Message timed = message("timed-" + i);
-            timed.setDeliverTimeMs(dueMs);
-            require(() -> producer.send(timed));
-            Message asked = message("asked-" + i);
-            require(() -> producer.sendMessageInTransaction(asked, null));
-        }
-        CommandReport.line("READY");
+        ScheduledExecutorService senders = Executors.newScheduledThreadPool(KINDS.size());
+        KINDS.forEach(kind -> senders.scheduleWithFixedDelay(() -> send(kind), 0, PAUSE_MS, TimeUnit.MILLISECONDS));
+        System.in.read();
+        senders.shutdown();
+        senders.awaitTermination(1, TimeUnit.MINUTES);
+        CommandReport.line("SENT");
         CommandReport.awaitEndOfInput();
         producer.shutdown();
     }
 
-    private Message message(String key) {
-        return new Message(topic, "", key, key.getBytes(StandardCharsets.UTF_8));
+    private void send(String kind) {
+        String key = kind + "-" + sent.incrementAndGet();
+        long startMs = System.currentTimeMillis();
+        try {
+            SendResult result = send(new Message(topic, kind, key, key.getBytes(StandardCharsets.UTF_8)));
+            if (result.getSendStatus() == SendStatus.SEND_OK) {
+                report(startMs, "ok", key, result.getMessageQueue().getBrokerName());
+            } else {
+                report(startMs, "unknown", key, result.getSendStatus().name());
+            }
+        } catch (Exception e) {
+            report(startMs, "unknown", key, e.getClass().getSimpleName());
+        }
     }
 
-    /** Tries some times: on a busy machine the first answers of a name server come late. */
-    private static void require(Callable<SendResult> send) throws Exception {
-        for (int tries = 1; ; tries++) {
-            try {
-                SendResult result = send.call();
-                if (result.getSendStatus() == SendStatus.SEND_OK) {
-                    return;
-                }
-                throw new IllegalStateException("not acknowledged: " + result);
-            } catch (MQClientException | RemotingException | IllegalStateException e) {
-                if (tries == TRIES) {
-                    throw e;
-                }
-            }
+    private SendResult send(Message message) throws Exception {
+        String kind = message.getTags();
+        if (kind.equals("level")) {
+            message.setDelayTimeLevel(FIVE_SECONDS_LEVEL);
+        } else if (kind.equals("timed")) {
+            message.setDeliverTimeMs(System.currentTimeMillis() + DELAY_MS);
+        }
+        return kind.equals("asked") ? producer.sendMessageInTransaction(message, null) : producer.send(message);
+    }
+
+    private static void report(long startMs, String outcome, String key, String detail) {
+        CommandReport.line(
+                "SEND " + startMs + " " + System.currentTimeMillis() + " " + outcome + " " + key + " -1 -1 " + detail);
+    }
+
+    /** Knows the outcome of a transaction only after some seconds. */
+    private static final class SlowTransactions implements TransactionListener {
+        @Override
+        public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
+            return LocalTransactionState.UNKNOW;
+        }
+
+        @Override
+        public LocalTransactionState checkLocalTransaction(MessageExt message) {
+            return System.currentTimeMillis() < message.getBornTimestamp() + DELAY_MS
+                    ? LocalTransactionState.UNKNOW
+                    : LocalTransactionState.COMMIT_MESSAGE;
         }
     }
 }

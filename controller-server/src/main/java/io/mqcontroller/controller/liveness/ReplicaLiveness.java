@@ -8,7 +8,6 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Table of the replicas' liveness. Every member has one, from the heartbeats that it receives; only the leader's
@@ -365,22 +365,27 @@ public final class ReplicaLiveness {
      */
     public List<BrokerId> replicasAt(GroupKey group, long connection, String host) {
         List<BrokerId> speaking = replicasOn(group, connection);
-        return speaking.isEmpty() && !host.isEmpty()
-                ? groups.getOrDefault(group, Collections.emptySortedMap()).values().stream()
-                        .filter(life -> life.host.equals(host))
-                        .map(life -> life.key.id())
-                        .toList()
-                : speaking;
+        return speaking.isEmpty() && !host.isEmpty() ? replicasWhere(group, life -> life.host.equals(host)) : speaking;
     }
 
     /** The replicas of the group whose newest connection to this member this is, registered or not. */
     public List<BrokerId> replicasOn(GroupKey group, long connection) {
         // Searched by group, which has few replicas; a connection may carry thousands.
-        SortedMap<BrokerId, ReplicaLife> lives = groups.getOrDefault(group, Collections.emptySortedMap());
-        return lives.values().stream()
-                .filter(life -> life.isOn(self, connection))
-                .map(life -> life.key.id())
-                .toList();
+        return replicasWhere(group, life -> life.isOn(self, connection));
+    }
+
+    private List<BrokerId> replicasWhere(GroupKey group, Predicate<ReplicaLife> wanted) {
+        SortedMap<BrokerId, ReplicaLife> lives = livesOf(group);
+        if (lives == null) {
+            return List.of();
+        }
+        List<BrokerId> ids = new ArrayList<>(lives.size());
+        for (ReplicaLife life : lives.values()) {
+            if (wanted.test(life)) {
+                ids.add(life.key.id());
+            }
+        }
+        return ids;
     }
 
     /** Number of replicas in this table, registered or not. */

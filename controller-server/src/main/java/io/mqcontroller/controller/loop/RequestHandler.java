@@ -304,12 +304,14 @@ final class RequestHandler {
      */
     private Optional<BrokerId> strangerOn(ConnectionId connection, BrokerGroup group) {
         List<BrokerId> asking = liveness.replicasAt(group.key(), connection.value(), connection.host());
-        boolean anyKnown = asking.stream().anyMatch(group::has);
-        return anyKnown
-                ? Optional.empty()
-                : asking.stream()
-                        .filter(id -> !group.everElected() || id.value() >= group.nextBrokerId())
-                        .findFirst();
+        for (BrokerId id : asking) {
+            if (group.has(id)) {
+                return Optional.empty();
+            }
+        }
+        return asking.stream()
+                .filter(id -> !group.everElected() || id.value() >= group.nextBrokerId())
+                .findFirst();
     }
 
     void syncStateData(NamedGroups request, Consumer<Reply<List<RoleView>>> answer) {

@@ -148,7 +148,9 @@ public final class Elections implements LeaderTask {
     @Override
     public void advance() {
         timers.fire(clock.nowMs(), dirty::add);
-        List<GroupKey> due = dirty.stream().limit(MOST_GROUPS_A_TURN).toList();
+        List<GroupKey> due = dirty.isEmpty()
+                ? List.of()
+                : dirty.stream().limit(MOST_GROUPS_A_TURN).toList();
         due.forEach(dirty::remove);
         someAreLeft = !dirty.isEmpty();
         for (GroupKey key : due) {

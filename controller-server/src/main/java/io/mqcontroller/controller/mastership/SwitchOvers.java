@@ -89,12 +89,19 @@ public final class SwitchOvers implements LeaderTask {
 
     @Override
     public long dueMs() {
-        return underWay.values().stream().mapToLong(UnderWay::untilMs).min().orElse(Long.MAX_VALUE);
+        long dueMs = Long.MAX_VALUE;
+        for (UnderWay one : underWay.values()) {
+            dueMs = Math.min(dueMs, one.untilMs);
+        }
+        return dueMs;
     }
 
     /** Answers switch-overs whose result did not come in time. */
     @Override
     public void advance() {
+        if (clock.nowMs() < dueMs()) {
+            return;
+        }
         List<GroupKey> due = underWay.entrySet().stream()
                 .filter(one -> clock.nowMs() >= one.getValue().untilMs)
                 .map(Map.Entry::getKey)

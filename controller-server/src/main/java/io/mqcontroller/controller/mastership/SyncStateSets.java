@@ -174,6 +174,9 @@ public final class SyncStateSets implements LeaderTask {
      */
     @Override
     public void advance() {
+        if (clock.nowMs() < dueMs()) {
+            return;
+        }
         List.copyOf(waiting.keySet()).stream()
                 .filter(key -> waiting.get(key).stream().anyMatch(one -> clock.nowMs() >= one.untilMs))
                 .forEach(this::attemptAgain);

@@ -179,14 +179,14 @@ final class ControllerDaemon implements AutoCloseable {
         stops.add(loop::close);
         stops.add(node::close);
         loop.start(node);
-        Supplier<RaftStatus> status = new MovedMembers(
-                config, () -> raftStarted ? node.status() : notStarted(config.self()), transport::moved);
+        Supplier<RaftStatus> recorded = () -> raftStarted ? node.status() : notStarted(config.self());
+        Supplier<RaftStatus> status = new MovedMembers(config, recorded, transport::moved);
         raftMetrics.watch(status);
         apacheMetrics.ifPresent(names -> names.watch(
                 status, () -> DaemonInspector.bytesBelow(config.store()), new ActiveBrokers(loop.service())));
         OperatorActions actions = new OperatorActions(config.self(), status, loop.history());
         ConfigChangeListener.register(live, loop, actions);
-        loop.tellMembers(status);
+        loop.tellMembers(recorded);
 
         // Before Raft reads its log: probes are answered meanwhile, and the first election does not wait for the ports.
         List<HealthCheck> alive = Health.live(loops, loop::isRunning);

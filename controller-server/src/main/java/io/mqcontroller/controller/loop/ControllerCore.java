@@ -226,6 +226,11 @@ public final class ControllerCore {
         return clock.toMonotonic(Math.min(dueMs, forwarding.dueMs()));
     }
 
+    /** Whether a proposal or a read is under way, whose end comes as an event. */
+    boolean awaitsRound() {
+        return log.awaitsRound();
+    }
+
     /** Snapshot of the controller's state, about a second old; some seconds with very many groups. */
     public ControllerView view() {
         return view.view();

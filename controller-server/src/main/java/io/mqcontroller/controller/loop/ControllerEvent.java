@@ -71,6 +71,12 @@ public sealed interface ControllerEvent {
         /** Rough size of an entry without its command. */
         private static final int ENTRY_BYTES = 64;
 
+        /** What waits for these entries is an event of its own, so a follower replays many at a time. */
+        @Override
+        public boolean isUrgent() {
+            return false;
+        }
+
         long roughBytes() {
             long bytes = 0;
             for (Entry entry : entries) {

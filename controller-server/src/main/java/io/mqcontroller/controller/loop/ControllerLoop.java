@@ -198,8 +198,10 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         try {
             while (!stopping || mailbox.depth() > 0) {
                 long nowMs = monotonicMs.getAsLong();
-                long sleepMs = Math.max(0, Math.min(MAX_SLEEP_MS, core.nextDueMs() - nowMs));
-                List<ControllerEvent> events = mailbox.take(settings.maxTurnEvents(), stopping ? 0 : sleepMs);
+                long sleepMs = stopping ? 0 : Math.max(0, Math.min(MAX_SLEEP_MS, core.nextDueMs() - nowMs));
+                List<ControllerEvent> events = core.awaitsRound()
+                        ? mailbox.takeAfterRound(settings.maxTurnEvents(), sleepMs)
+                        : mailbox.take(settings.maxTurnEvents(), sleepMs);
                 core.turn(monotonicMs.getAsLong(), events);
                 view = core.view();
                 checkpoint = core.checkpoint();

@@ -28,6 +28,9 @@ final class Mailbox {
     private volatile Thread sleeper;
     /** Whether the sleeper wakes for urgent events only. */
     private volatile boolean gathering;
+    /** Whether the sleeper does not wake for requests either. */
+    private volatile boolean requestsWait;
+
     /** Whether an urgent event was added since events were last taken. */
     private volatile boolean urgent;
 
@@ -51,7 +54,7 @@ final class Mailbox {
             committedBytes.addAndGet(committed.roughBytes());
         }
         queue.add(event);
-        if (event.isUrgent()) {
+        if (event.isUrgent() && !(requestsWait && event instanceof ControllerEvent.Ask)) {
             wake();
         } else if (!gathering) {
             unpark();
@@ -77,6 +80,17 @@ final class Mailbox {
 
     int depth() {
         return depth.get();
+    }
+
+    /**
+     * As {@link #take}, while a proposal or read is under way. Requests wait for its end, which is urgent, or for a moment: nothing would
+     * be sent for them before, and one turn takes them all.
+     */
+    List<ControllerEvent> takeAfterRound(int atMost, long maxWaitMs) {
+        requestsWait = true;
+        sleep(System.nanoTime() + Math.min(TimeUnit.MILLISECONDS.toNanos(maxWaitMs), GATHER_NANOS), true);
+        requestsWait = false;
+        return take(atMost, 0);
     }
 
     /**

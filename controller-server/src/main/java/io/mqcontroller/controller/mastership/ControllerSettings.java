@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param lease of masters with an agent
  * @param mailboxCapacity requests and heartbeats that may wait for the loop; more are refused by name
  * @param maxTurnEvents that one turn takes in
- * @param maxInflightProposals batches on their way at once; while all are under way the next batch grows
+ * @param maxInflightProposals batches on their way at once; only a full one does not wait for the one before
  * @param maxBatchRecords of one batch
  * @param maxWaitingAnswers answers that may wait for commits and reads; more requests are refused by name
  * @param relayIntervalMs between two messages of a follower about its brokers

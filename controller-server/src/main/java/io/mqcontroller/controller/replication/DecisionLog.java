@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /**
  * Replicates decisions, and holds replies back until their records are committed. A leader decides on {@link
  * #speculative}, which includes the uncommitted records. Records and replies are sent in batches: one proposal for the
- * records of a turn (or of several, while {@code maxInflight} proposals are under way), one read for all replies that
+ * records of a turn (or of several, while a proposal is under way), one read for all replies that
  * need no record.
  *
  * <p>If a proposal is not taken, the ones after it were decided on a state that never came to be. Their sequence
@@ -152,6 +152,11 @@ public final class DecisionLog {
         return inflight.size();
     }
 
+    /** Whether a proposal or a read is under way. */
+    public boolean awaitsRound() {
+        return !inflight.isEmpty() || !reads.isEmpty();
+    }
+
     /** Number of replies that wait for a commit or a read. */
     public int pendingReplies() {
         return pendingReplies;
@@ -192,7 +197,7 @@ public final class DecisionLog {
 
     /** Sends the waiting records and reads, as far as the limits allow. Called at the end of each turn. */
     public void flush() {
-        while (!broken && !waiting.isEmpty() && inflight.size() < maxInflight) {
+        while (!broken && isProposalDue()) {
             Batch batch = waiting.poll();
             batch.number = nextNumber++;
             batch.sequence = nextSequence++;
@@ -200,12 +205,17 @@ public final class DecisionLog {
             observer.onProposed(batch.records.size(), batch.replies.size());
             consensus.propose(batch.number, RecordCodec.encode(new DecidedBatch(term, batch.sequence, batch.records)));
         }
-        if (!waitingReads.isEmpty() && reads.size() < maxInflight) {
+        if (!waitingReads.isEmpty() && reads.isEmpty()) {
             long number = nextNumber++;
             reads.put(number, waitingReads);
             waitingReads = new ArrayList<>();
             consensus.read(number);
         }
+    }
+
+    /** A batch that has room goes on growing while another one is under way: a proposal costs as much as dozens of records. */
+    private boolean isProposalDue() {
+        return inflight.isEmpty() ? !waiting.isEmpty() : waiting.size() > 1 && inflight.size() < maxInflight;
     }
 
     /**

@@ -10,6 +10,7 @@ import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Refusal;
@@ -118,14 +119,33 @@ class AlterSyncStateSetTest {
     }
 
     @Test
+    void whatComesWhileAProposalIsUnderWayBecomesOneProposal() {
+        h.group("g", 3);
+        h.commits = false;
+        int epoch = h.group("g").syncStateSet().epoch();
+        int before = h.raft.proposalCount;
+        h.alter("g", 1, 1, ids(1, 2), epoch);
+        h.alter("g", 1, 1, ids(1), epoch + 1);
+        var last = h.alter("g", 1, 1, ids(1, 3), epoch + 2);
+        h.commits = true;
+        h.settle();
+        assertEquals(before + 2, h.raft.proposalCount);
+        assertEquals(epoch + 3, setEpoch(last));
+    }
+
+    @Test
     void decisionThatRestsOnOneThatDidNotHappenDoesNotHappenEither() { // S6
+        CoreHarness h = new CoreHarness(new InSyncFirstPolicy(), CoreHarness.oneRecordABatch());
+        h.lead(1);
         h.group("g", 3);
         h.commits = false;
         int epoch = h.group("g").syncStateSet().epoch();
         var first = h.alter("g", 1, 1, ids(1, 2), epoch);
         var second = h.alter("g", 1, 1, ids(1), epoch + 1);
+        var notProposed = h.alter("g", 1, 1, ids(1, 3), epoch + 2);
         assertEquals(2, h.raft.proposals.size());
         h.deliver(h.raft.rejectNext(Rejection.OVERLOADED));
+        assertEquals(Refusal.OVERLOADED, notProposed.refusal());
         assertEquals(Refusal.OVERLOADED, first.refusal());
         assertEquals(Refusal.OVERLOADED, h.alter("g", 1, 1, ids(1), epoch).refusal(), "nothing is decided meanwhile");
         h.commits = true;

@@ -53,6 +53,26 @@ public final class CoreHarness {
     boolean commits = true;
     long nowMs = 1_000_000;
 
+    /** The usual settings, but each record fills a batch: so several proposals are under way at once. */
+    static ControllerSettings oneRecordABatch() {
+        ControllerSettings usual = ControllerSettings.DEFAULT;
+        return new ControllerSettings(
+                usual.liveness(),
+                usual.lease(),
+                usual.mailboxCapacity(),
+                usual.maxTurnEvents(),
+                usual.maxInflightProposals(),
+                1,
+                usual.maxWaitingAnswers(),
+                usual.relayIntervalMs(),
+                usual.firstElectionWaitMs(),
+                usual.firstElectionWaitForOldLogMs(),
+                usual.heartbeatWaitMs(),
+                usual.settleIntervalMs(),
+                usual.preferredMasterHoldMs(),
+                usual.stallMs());
+    }
+
     /** Records the events of the observer. */
     static final class Recorder implements ControllerObserver {
         final List<String> elections = new ArrayList<>();

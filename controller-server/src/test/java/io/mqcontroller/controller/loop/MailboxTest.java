@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.loop;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,6 +55,16 @@ class MailboxTest {
         assertTrue(mailbox.offer(new ControllerEvent.ConnectionClosed(new ConnectionId(1))));
         assertTrue(mailbox.offer(new ControllerEvent.ConnectionClosed(new ConnectionId(2))));
         assertFalse(mailbox.offer(new ControllerEvent.ConnectionClosed(new ConnectionId(3))));
+    }
+
+    @Test
+    void aRoundThatDoesNotEndKeepsNoRequestWaiting() {
+        new Thread(() ->
+                        mailbox.offer(new ControllerEvent.Ask<>(RequestHandler::commitNothing, List.of(), reply -> {})))
+                .start();
+
+        await().until(() ->
+                mailbox.takeAfterRound(10, TimeUnit.HOURS.toMillis(1)).size() == 1);
     }
 
     @Test

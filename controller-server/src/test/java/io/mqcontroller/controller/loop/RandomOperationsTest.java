@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
+import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.DecidedBatch;
 import io.mqcontroller.controller.replication.RecordCodec;
 import io.mqcontroller.controller.replication.ReplicatedState;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * record, a second copy reaches the same state, and a snapshot has all of it.
  */
 class RandomOperationsTest {
-    private static final int STEPS = 1_500;
+    private static final int STEPS = 2_500;
     private static final List<String> NAMES = List.of("g", "h");
 
     private CoreHarness h;
@@ -49,7 +50,9 @@ class RandomOperationsTest {
     void invariantsHoldAfterEachRecord(long seed) throws IOException {
         random = new Random(seed);
         boolean unclean = seed % 4 == 0;
-        h = new CoreHarness(unclean ? new UncleanPolicy() : new InSyncFirstPolicy());
+        h = new CoreHarness(
+                unclean ? new UncleanPolicy() : new InSyncFirstPolicy(),
+                seed % 3 == 0 ? ControllerSettings.DEFAULT : CoreHarness.oneRecordABatch());
         h.lead(term);
         for (int step = 0; step < STEPS; step++) {
             act();

@@ -8,6 +8,7 @@ import io.mqcontroller.it.load.TwoSides;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.raft.linearizability.Verdict;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +61,7 @@ final class Campaign {
         }
     }
 
-    private void run() throws InterruptedException {
+    private void run() throws IOException, InterruptedException {
         check("everything starts", () -> cluster.start(plan));
         if (violations.isEmpty()) {
             check("clients begin to work", clients::start);
@@ -92,6 +93,9 @@ final class Campaign {
         }
         checkConsumers();
         checkControllers();
+        for (Path folder : cluster.folders().values()) {
+            InternalErrors.in(folder).forEach(error -> violations.add("an internal error in " + error));
+        }
         phase("is checked");
     }
 

@@ -49,6 +49,7 @@ public final class AgentBrokerMain {
 
     /** Runs until the process is told to end. */
     public static void main(String[] args) {
+        Thread.setDefaultUncaughtExceptionHandler(new OutOfMemoryExit());
         try {
             BrokerArguments arguments = BrokerArguments.parse(args);
             Optional<ProxyInProcess> proxy = arguments.proxy() ? Optional.of(ProxyInProcess.find()) : Optional.empty();

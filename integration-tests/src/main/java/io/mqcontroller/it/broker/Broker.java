@@ -38,6 +38,7 @@ public final class Broker implements AutoCloseable {
     private final Map<String, String> keys = new TreeMap<>();
     private BrokerKind kind = BrokerKind.UNMODIFIED;
     private Product product = Product.underTest();
+    private String jvmOptions = "-Xms200m -Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
     private ManagedProcess process;
 
     /**
@@ -89,6 +90,11 @@ public final class Broker implements AutoCloseable {
         keys.put(key, value);
     }
 
+    /** One more option of its JVM, from its next start on. */
+    public void addJvmOption(String option) {
+        jvmOptions += " " + option;
+    }
+
     public BrokerKind kind() {
         return kind;
     }
@@ -96,12 +102,11 @@ public final class Broker implements AutoCloseable {
     public void start() {
         Path configuration = Folders.writeProperties(folder.resolve(name + ".conf"), keys);
         Path home = folder.resolve("home-" + name);
-        String heap = "-Xms200m -Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
         process = ManagedProcess.start(
                 name,
                 folder,
-                host.command(kind.command(product, version, home, heap, configuration)),
-                kind.environment(version, home, heap));
+                host.command(kind.command(product, version, home, jvmOptions, configuration)),
+                kind.environment(version, home, jvmOptions));
     }
 
     public String address() {

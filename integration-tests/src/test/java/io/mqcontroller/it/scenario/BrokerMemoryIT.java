@@ -1,17 +1,53 @@
 package io.mqcontroller.it.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.CommitLog;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.load.Workload;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code bin/mqbroker} with the settings of RocketMQ that reach for memory outside the heap. */
+/** {@code bin/mqbroker} and memory outside the heap. */
 class BrokerMemoryIT {
     private static final int FILE_BYTES = 65_536;
     /** Together they are more than the heap, which is also the JVM's own limit for such memory. */
     private static final int BUFFERS = 7_000;
+
+    /** A master reads each connection for replication through one MiB of such memory. */
+    private static final int DIRECT_MIB = 192;
+
+    /** The JVM's own option heeds only the heap. Without the thread that reads it, a slave would never be served. */
+    @Test
+    void brokerEndsWhenAThreadDiesForWantOfIt() throws IOException {
+        List<Socket> slaves = new ArrayList<>();
+        try (TestCluster cluster =
+                TestCluster.of("direct").controllers(1).brokers(1).agents(1).prepare()) {
+            Broker master = cluster.brokers().get(0);
+            master.addJvmOption("-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
+            cluster.heal();
+            try {
+                while (slaves.size() < DIRECT_MIB) {
+                    slaves.add(new Socket(master.host().address(), master.port() + 1));
+                }
+            } catch (SocketException ended) {
+                // Fewer were enough.
+            }
+
+            assertEquals(3, master.process().awaitExit(30));
+            assertTrue(master.process().tail(20).contains("direct buffer memory"), cluster.describe());
+        } finally {
+            for (Socket slave : slaves) {
+                slave.close();
+            }
+        }
+    }
 
     /** RocketMQ 5.3 asks the JVM for a package that it keeps to itself: for the buffers, and for each new file of the log. */
     @Test

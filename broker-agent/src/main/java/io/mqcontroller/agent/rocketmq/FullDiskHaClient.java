@@ -4,6 +4,7 @@ import io.mqcontroller.agent.rocketmq.log.SlaveLogPreparation;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.common.utils.NetworkUtil;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     private final SlaveLogPreparation preparation;
     private final DiskReserve reserve;
     private HaHandshake handshake;
+    private long connectedNanos;
 
     FullDiskHaClient(
             AutoSwitchHAService service,
@@ -60,9 +62,18 @@ class FullDiskHaClient extends AutoSwitchHAClient {
                 throw new IllegalStateException("the disk is all but full; copying goes on when there is room");
             }
             if (getCurrentState() == HAConnectionState.HANDSHAKE) {
-                HaHandshake.parse(read).ifPresent(this::onHandshake);
+                HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
         });
+    }
+
+    /** RocketMQ ends a silent connection only after its handshake. What is thrown ends this one. */
+    private void giveUpIfOverdue() {
+        long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connectedNanos);
+        if (waitedMs > store.getMessageStoreConfig().getHaHousekeepingInterval()) {
+            throw new IllegalStateException(
+                    getHaMasterAddress() + " has not answered the handshake for " + waitedMs + " ms; connecting anew");
+        }
     }
 
     /** Cuts the log where RocketMQ is about to, which then finds nothing to cut. What is thrown ends the connection. */
@@ -81,7 +92,9 @@ class FullDiskHaClient extends AutoSwitchHAClient {
     @Override
     public void changeCurrentState(HAConnectionState state) {
         super.changeCurrentState(state);
-        if (state == HAConnectionState.TRANSFER) {
+        if (state == HAConnectionState.HANDSHAKE) {
+            connectedNanos = System.nanoTime();
+        } else if (state == HAConnectionState.TRANSFER) {
             // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
             epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
             StoreInternals.forgetReceivedEpoch(this);

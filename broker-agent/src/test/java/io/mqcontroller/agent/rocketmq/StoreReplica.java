@@ -171,12 +171,20 @@ final class StoreReplica implements AutoCloseable {
     }
 
     void follow(StoreReplica master, int epoch) {
+        follow(master, epoch, master.store.getMessageStoreConfig().getHaListenPort());
+    }
+
+    void follow(StoreReplica master, int epoch, int haPort) {
         store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
         store.getBrokerConfig().setBrokerId(id);
         replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
         assertTrue(replication.changeToSlave(master.address(), epoch, id));
-        replication.updateHaMasterAddress(
-                "127.0.0.1:" + master.store.getMessageStoreConfig().getHaListenPort());
+        copyFrom(haPort);
+    }
+
+    /** For its next connection. */
+    void copyFrom(int haPort) {
+        replication.updateHaMasterAddress("127.0.0.1:" + haPort);
     }
 
     /** Copies nothing more by itself. */

@@ -98,7 +98,11 @@ final class CampaignCluster implements AutoCloseable {
             Broker broker = prepared.brokers().get(i);
             broker.useRelease(replica.release());
             broker.use(replica.agent() ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
-            oldRelease.ifPresent(broker::use);
+            if (oldRelease.isPresent()) {
+                broker.use(oldRelease.get());
+                // The launcher of the first release allows only as much as the heap, which is small here.
+                broker.addJvmOption("-XX:MaxDirectMemorySize=15g");
+            }
         }
         return prepared;
     }

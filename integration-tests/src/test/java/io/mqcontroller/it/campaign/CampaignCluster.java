@@ -98,11 +98,7 @@ final class CampaignCluster implements AutoCloseable {
             Broker broker = prepared.brokers().get(i);
             broker.useRelease(replica.release());
             broker.use(replica.agent() ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
-            if (oldRelease.isPresent()) {
-                broker.use(oldRelease.get());
-                // The launcher of the first release allows only as much as the heap, which is small here.
-                broker.addJvmOption("-XX:MaxDirectMemorySize=15g");
-            }
+            oldRelease.ifPresent(broker::use);
         }
         return prepared;
     }
@@ -118,6 +114,10 @@ final class CampaignCluster implements AutoCloseable {
             }
             controllers().nodes().forEach(node -> restartAs(newRelease(), node));
         }
+    }
+
+    boolean beginsWithOldRelease() {
+        return oldRelease.isPresent();
     }
 
     Product newRelease() {

@@ -38,13 +38,15 @@ final class Clients implements AutoCloseable {
 
     /** Returns when each has done something. */
     void start() {
+        // The first release's agent fails at large and at delayed messages as an unmodified broker does.
+        Predicate<GroupPlan> hasNewAgents = group -> group.allHaveAgents() && !cluster.beginsWithOldRelease();
         for (int i = 0; i < plan.groups().size(); i++) {
-            int largeBytes = plan.groups().get(i).allHaveAgents() ? LARGE_BYTES : 0;
+            int largeBytes = hasNewAgents.test(plan.groups().get(i)) ? LARGE_BYTES : 0;
             sides.add(TwoSides.watch(cluster.groups().get(i), SENDS_PER_S, largeBytes));
         }
         createTopic(ORDERS, group -> true);
         traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS));
-        Predicate<GroupPlan> losesNothing = group -> group.allAck() && group.allHaveAgents();
+        Predicate<GroupPlan> losesNothing = hasNewAgents.and(GroupPlan::allAck);
         if (!plan.names(losesNothing).isEmpty()) {
             createTopic(LATER, losesNothing);
             later = Optional.of(new LaterMessages(cluster.groups().get(0), LATER));

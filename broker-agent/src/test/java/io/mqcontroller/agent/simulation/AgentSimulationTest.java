@@ -71,6 +71,11 @@ class AgentSimulationTest {
         Simulation.of(seed).run();
     }
 
+    @Test
+    void anHeirThatLosesPowerInTheHandOverIsNoAlarm() {
+        staysSafeUnderFrequentSwitchOvers(6_100_283);
+    }
+
     /** A fifth of all. */
     static LongStream firstSeeds() {
         return seeds().limit(Math.max(1, LongProperty.SEEDS.orElse(USUAL_SEEDS) / 5));

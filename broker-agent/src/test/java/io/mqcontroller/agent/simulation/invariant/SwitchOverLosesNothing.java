@@ -29,8 +29,11 @@ public final class SwitchOverLosesNothing implements Invariant {
 
     private record HandedOver(Broker from, long to) {}
 
+    private record Lost(int from, int until) {}
+
     private final List<? extends Broker> brokers;
     private final SortedMap<Office, List<Acknowledged>> acknowledged = new TreeMap<>();
+    private final SortedMap<Office, List<Lost>> lost = new TreeMap<>();
     private final SortedMap<Office, HandedOver> handedOver = new TreeMap<>();
     private final SortedMap<GroupKey, ElectionReason> reasons = new TreeMap<>();
 
@@ -49,14 +52,14 @@ public final class SwitchOverLosesNothing implements Invariant {
         handedOver.putIfAbsent(new Office(broker.group(), masterEpoch), new HandedOver(broker, to));
     }
 
-    /** A machine that has lost the end of its log has lost it for every election. */
+    /** A machine that has lost the end of its log has lost it for every election; also what its master acknowledges a moment later. */
     @Override
     public void onLogLost(Broker broker, int sizeBefore) {
-        acknowledged.forEach((office, messages) -> {
+        for (Office office : acknowledged.keySet()) {
             if (office.group.equals(broker.group())) {
-                messages.removeIf(a -> a.offset >= broker.logSize() && a.offset < sizeBefore);
+                lost.computeIfAbsent(office, key -> new ArrayList<>()).add(new Lost(broker.logSize(), sizeBefore));
             }
-        });
+        }
     }
 
     @Override
@@ -80,9 +83,14 @@ public final class SwitchOverLosesNothing implements Invariant {
         }
     }
 
+    private boolean isLost(Office office, int offset) {
+        return lost.getOrDefault(office, List.of()).stream()
+                .anyMatch(part -> offset >= part.from && offset < part.until);
+    }
+
     private void check(Office office, HandedOver last, Broker winner) {
         for (Acknowledged a : acknowledged.getOrDefault(office, List.of())) {
-            if (!winner.holds(a.offset, a.message)) {
+            if (!winner.holds(a.offset, a.message) && !isLost(office, a.offset)) {
                 throw new InvariantViolation(
                         getClass(),
                         winner.name() + " is elected after " + last.from.name() + " has handed over to replica "

@@ -5,11 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 
 /**
  * One process of a test, with its output in a file. It is ended with {@link #close} or, whatever happens, when this JVM
@@ -77,9 +79,22 @@ public final class ManagedProcess implements AutoCloseable {
         awaitEnd(10);
     }
 
-    /** SIGSTOP: it keeps its connections and does nothing. */
+    /** SIGSTOP: it keeps its connections and does nothing. Its threads run on until one of them has taken the signal, so that is awaited. */
     public void freeze() {
         signal("STOP");
+        Awaitility.await(name + " stands still")
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> !isRunning() || isStopped());
+    }
+
+    /** The state stands behind the program's name, which is in parentheses; in lower case under a tracer. */
+    private boolean isStopped() throws IOException {
+        String stat = Files.readString(Path.of("/proc/" + pid() + "/stat"));
+        return Character.toUpperCase(stat.charAt(stat.lastIndexOf(')') + 2)) == 'T';
     }
 
     /** SIGCONT. */

@@ -85,10 +85,8 @@ final class Target implements AutoCloseable {
     }
 
     private static long cpuMs(ControllerNode node) {
-        String stat = read("/proc/" + node.process().pid() + "/stat");
-        // The second field is the program's name in parentheses and may hold blanks.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * TICK_MS;
+        List<String> fields = node.process().statFields();
+        return (Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12))) * TICK_MS;
     }
 
     private static long residentKiB(ControllerNode node) {

@@ -87,14 +87,23 @@ public final class ManagedProcess implements AutoCloseable {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(Duration.ofMinutes(1))
-                .ignoreExceptionsInstanceOf(IOException.class)
+                .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                 .until(() -> !isRunning() || isStopped());
     }
 
-    /** The state stands behind the program's name, which is in parentheses; in lower case under a tracer. */
-    private boolean isStopped() throws IOException {
-        String stat = Files.readString(Path.of("/proc/" + pid() + "/stat"));
-        return Character.toUpperCase(stat.charAt(stat.lastIndexOf(')') + 2)) == 'T';
+    /** In lower case under a tracer. */
+    private boolean isStopped() {
+        return statFields().get(0).equalsIgnoreCase("T");
+    }
+
+    /** The fields of {@code /proc/PID/stat} from the state on: the program's name before it may hold blanks. */
+    public List<String> statFields() {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + pid() + "/stat"));
+            return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** SIGCONT. */

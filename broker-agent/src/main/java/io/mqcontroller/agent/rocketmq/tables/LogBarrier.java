@@ -4,9 +4,9 @@ import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 /**
- * Holds a change of a slave's tables back until its log has what the master had written before that change. RocketMQ notes a message
- * as dealt with once it has written it anew (due, or sent back by a consumer), and waits for no slave in between: one that is elected
- * with the note but without the new message would never deliver it. For one thread.
+ * Delays a change of a slave's tables until the slave's log has caught up with that change. A master writes a due or retried message
+ * anew, and then notes in a table that it is dealt with. A slave that is elected with the note but without the new message never
+ * delivers that message. For one thread.
  */
 final class LogBarrier {
     private static final long LOOK_MS = 2;

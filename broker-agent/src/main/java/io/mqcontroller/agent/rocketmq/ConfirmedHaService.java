@@ -108,7 +108,7 @@ final class ConfirmedHaService extends AutoSwitchHAService {
         if (getHAClient() == null) {
             try {
                 StoreInternals.replaceClient(
-                        this, new FullDiskHaClient(this, getDefaultMessageStore(), epochs, slaveId, preparation));
+                        this, new AgentHaClient(this, getDefaultMessageStore(), epochs, slaveId, preparation));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

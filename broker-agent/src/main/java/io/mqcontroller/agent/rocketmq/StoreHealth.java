@@ -15,7 +15,7 @@ import org.apache.rocketmq.store.RunningFlags;
 /**
  * Checks whether a store would take a master's writes: the disk must take a byte, and RocketMQ must not have stopped
  * taking messages of its own accord, as it does long before the last byte is used. A slave with a problem copies on,
- * up to the {@link DiskReserve}, and stays in the SyncStateSet.
+ * up to the {@link StoreReserve}, and stays in the SyncStateSet.
  */
 final class StoreHealth {
     private final Path folder;
@@ -32,7 +32,7 @@ final class StoreHealth {
         return new StoreHealth(
                 Path.of(store.getMessageStoreConfig().getStorePathRootDir()),
                 store::getRunningFlags,
-                new DiskReserve(store)::isReached);
+                new StoreReserve(store)::isReached);
     }
 
     /** Whether a message may be appended now. Writes nothing to find out. */

@@ -61,23 +61,23 @@ final class StoreInternals {
     }
 
     /** Sets the client that copies the master's log, while there is no other. */
-    static void replaceClient(ConfirmedHaService replication, FullDiskHaClient client) {
+    static void replaceClient(ConfirmedHaService replication, AgentHaClient client) {
         set(AutoSwitchHAService.class, replication, "haClient", client);
     }
 
     /** Has the client tell the master where its log ends before it waits for what the master sends. */
-    static void makeReportDue(FullDiskHaClient client) {
+    static void makeReportDue(AgentHaClient client) {
         set(AutoSwitchHAClient.class, client, "lastWriteTimestamp", 0L);
     }
 
     /** Shows what the client has read from its master, before it goes by it. Anew after each {@code init}. */
-    static void afterEachRead(FullDiskHaClient client, Consumer<ByteBuffer> look) {
+    static void afterEachRead(AgentHaClient client, Consumer<ByteBuffer> look) {
         ByteBuffer read = (ByteBuffer) get(AutoSwitchHAClient.class, client, "byteBufferRead");
         ((AbstractHAReader) get(AutoSwitchHAClient.class, client, "haReader")).registerHook(bytes -> look.accept(read));
     }
 
     /** Has the client record the next epoch that it is told, even if an earlier connection told the same: the log may be another. */
-    static void forgetReceivedEpoch(FullDiskHaClient client) {
+    static void forgetReceivedEpoch(AgentHaClient client) {
         set(AutoSwitchHAClient.class, client, "currentReceivedEpoch", -1);
     }
 

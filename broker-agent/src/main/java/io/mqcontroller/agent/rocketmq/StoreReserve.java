@@ -10,7 +10,7 @@ import org.apache.rocketmq.store.logfile.MappedFile;
  * is skipped, and Java reports that some time later: after the message was acknowledged. RocketMQ looks at its disks every ten seconds,
  * and not for what a slave copies.
  */
-final class DiskReserve {
+final class StoreReserve {
     /** More than anybody writes between two looks. */
     private static final long RESERVE_BYTES = 256 << 20;
 
@@ -24,7 +24,7 @@ final class DiskReserve {
 
     private record Look(long atNanos, boolean reached) {}
 
-    DiskReserve(MessageStore store) {
+    StoreReserve(MessageStore store) {
         this.store = store;
     }
 

@@ -10,7 +10,7 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.junit.jupiter.api.Test;
 
-class FullDiskHaClientTest {
+class AgentHaClientTest {
     /** With RocketMQ's own client the thread ends with the first error. */
     @Test
     void copyingGoesOnWhenThereWasNoRoomForAPage() throws Exception {
@@ -25,7 +25,7 @@ class FullDiskHaClientTest {
     }
 
     /** A client without room for its log, and without pauses. */
-    private static final class Client extends FullDiskHaClient {
+    private static final class Client extends AgentHaClient {
         private final CountDownLatch attempts;
 
         Client(DefaultMessageStore store, CountDownLatch attempts) throws IOException {
@@ -35,7 +35,7 @@ class FullDiskHaClientTest {
 
         @Override
         public String getServiceName() {
-            return "FullDiskHaClient";
+            return "AgentHaClient";
         }
 
         @Override

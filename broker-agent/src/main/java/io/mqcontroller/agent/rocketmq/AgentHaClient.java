@@ -19,17 +19,17 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
  * into memory: touching a page for which there is no room throws an error that is no exception, and RocketMQ's thread
  * would end by it, without closing its connection, and never be started again.
  */
-class FullDiskHaClient extends AutoSwitchHAClient {
+class AgentHaClient extends AutoSwitchHAClient {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
-    private final DiskReserve reserve;
+    private final StoreReserve reserve;
     private HaHandshake handshake;
     private long connectedNanos;
 
-    FullDiskHaClient(
+    AgentHaClient(
             AutoSwitchHAService service,
             DefaultMessageStore store,
             EpochFile epochs,
@@ -40,7 +40,7 @@ class FullDiskHaClient extends AutoSwitchHAClient {
         this.store = store;
         this.epochs = epochs;
         this.preparation = preparation;
-        reserve = new DiskReserve(store);
+        reserve = new StoreReserve(store);
     }
 
     /** Connects only when the log agrees with the master's; if not, this thread tries again later. */

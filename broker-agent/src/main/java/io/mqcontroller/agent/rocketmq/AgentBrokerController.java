@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.companion.Companion;
-import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
@@ -19,13 +18,12 @@ import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.agent.store.StoreFiles;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -47,11 +45,6 @@ import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 final class AgentBrokerController extends BrokerController {
     private static final long CONNECT_PERIOD_MS = 200;
     private static final long REPLICA_LOG_TIMEOUT_MS = 3_000;
-    /** Longer than the agent itself waits for a slave to have everything, and for a controller to answer. */
-    private static final long RESIGN_WITHIN_MS = 3_500;
-    /** Slaves that ask all the time need some milliseconds. */
-    private static final long TABLES_WITHIN_MS = 1_000;
-
     private static final int START_CHECKS = 60;
     private static final long START_CHECK_MS = 250;
 
@@ -65,6 +58,7 @@ final class AgentBrokerController extends BrokerController {
     private final SendRelay relay =
             new SendRelay(() -> getBrokerOuterAPI().getRemotingClient(), this::otherMaster, SendRelay.Limits.DEFAULT);
     private final HeldSends heldSends = new HeldSends(relay, this::relayAtSwitchOver);
+    private final OrderlyStop stop = new OrderlyStop(this, relay, this::otherMaster);
     /** Reads the log for other replicas: one range at a time, so that clients keep the disk. */
     private final ThreadPoolExecutor logReader =
             new ThreadPoolExecutor(1, 1, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(64), task -> {
@@ -87,8 +81,6 @@ final class AgentBrokerController extends BrokerController {
     private BrokerAgent agent;
     private AgentConfig agentConfig;
     private ScheduledFuture<?> connecting;
-    /** Null: nothing is passed on at the end. */
-    private Thread relaying;
     /** Null: there is none. */
     private volatile BrokerCompanion companion;
     /** Null while the broker's constructor is running, which asks for addresses, and until its configuration is read. */
@@ -141,7 +133,7 @@ final class AgentBrokerController extends BrokerController {
                         getBrokerConfig().getBrokerName(),
                         ownAddress(),
                         getHAServerAddr(),
-                        java.nio.file.Path.of(storeConfig.getStorePathBrokerIdentity())),
+                        Path.of(storeConfig.getStorePathBrokerIdentity())),
                 properties);
         movingAddress = new MovingAddress(this, agentConfig.masterAddress(), permit);
         agent = new BrokerAgent(
@@ -404,7 +396,9 @@ final class AgentBrokerController extends BrokerController {
             companion.brokerStops();
         }
         try {
-            giveRoleBack();
+            if (agent != null) {
+                stop.giveRoleBack(agent, replica, agentConfig.relaySendsAtStopMs());
+            }
         } finally {
             services.close(smallFiles);
             if (connecting != null) {
@@ -422,48 +416,10 @@ final class AgentBrokerController extends BrokerController {
         }
     }
 
-    private void giveRoleBack() {
-        AgentStatus status = agent == null ? null : agent.status();
-        if (status == null) {
-            return;
-        }
-        boolean handsOver =
-                status.state() == AgentState.MASTER && status.acking().size() > 1;
-        boolean relays = handsOver && agentConfig.relaySendsAtStopMs() > 0;
-        if (relays) {
-            relay.open();
-        }
-        try {
-            if (handsOver) {
-                replica.handTablesOver(TABLES_WITHIN_MS);
-            }
-            agent.resign(RESIGN_WITHIN_MS);
-        } finally {
-            movingAddress.letGo();
-            if (relays) {
-                relaying = relay.start(agentConfig.relaySendsAtStopMs());
-            }
-        }
-    }
-
-    /**
-     * Closes the store without waiting for the ports: who has asked this process to end may kill it soon. If this broker
-     * was master, the new one already serves its clients, through the ports that stay open here.
-     */
     @Override
     protected void shutdownBasicService() {
-        List<RemotingServer> open = List.of(getRemotingServer(), getFastRemotingServer());
-        setRemotingServer(closedPort());
-        setFastRemotingServer(closedPort());
         try {
-            if (relaying == null) {
-                BrokerAgent.daemons("mqagent-ports")
-                        .newThread(() -> open.forEach(RemotingServer::shutdown))
-                        .start();
-                super.shutdownBasicService();
-            } else {
-                closeWhileForwarding(open);
-            }
+            stop.close(super::shutdownBasicService);
         } finally {
             closed.countDown();
         }
@@ -478,27 +434,5 @@ final class AgentBrokerController extends BrokerController {
         if (companion != null) {
             companion.close();
         }
-    }
-
-    private void closeWhileForwarding(List<RemotingServer> open) {
-        ExecutorService forwarding = ClientRequests.forwardAll(
-                open, new ConsumerRelay(() -> getBrokerOuterAPI().getRemotingClient(), this::otherMaster));
-        try {
-            super.shutdownBasicService();
-            relaying.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            open.forEach(RemotingServer::shutdown);
-            forwarding.shutdown();
-        }
-    }
-
-    /** Stands where RocketMQ looks for ports to close, which it does before anything else. */
-    private static RemotingServer closedPort() {
-        return (RemotingServer) Proxy.newProxyInstance(
-                RemotingServer.class.getClassLoader(),
-                new Class<?>[] {RemotingServer.class},
-                (proxy, method, arguments) -> null);
     }
 }

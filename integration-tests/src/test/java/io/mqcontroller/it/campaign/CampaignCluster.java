@@ -80,6 +80,10 @@ final class CampaignCluster implements AutoCloseable {
                 .placement(placement)
                 .brokerKey("allAckInSyncStateSet", Boolean.toString(plan.allAck()))
                 .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(plan.outOfSyncMs()));
+        if (!plan.losesNothing()) {
+            // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.
+            builder.brokerKey("timerFlushIntervalMs", "30000");
+        }
         if (plan.quickHeartbeats()) {
             builder.brokerKey("haSendHeartbeatInterval", "20");
         }

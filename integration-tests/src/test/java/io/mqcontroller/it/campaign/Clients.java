@@ -46,7 +46,7 @@ final class Clients implements AutoCloseable {
         }
         createTopic(ORDERS, group -> true);
         traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS));
-        Predicate<GroupPlan> losesNothing = hasNewAgents.and(GroupPlan::allAck);
+        Predicate<GroupPlan> losesNothing = hasNewAgents.and(GroupPlan::losesNothing);
         if (!plan.names(losesNothing).isEmpty()) {
             createTopic(LATER, losesNothing);
             later = Optional.of(new LaterMessages(cluster.groups().get(0), LATER));

@@ -88,6 +88,11 @@ record GroupPlan(
         return replicas.stream().allMatch(ReplicaPlan::agent);
     }
 
+    /** Whatever it has acknowledged is delivered, so it gets delayed messages, transactions and retries as well. */
+    boolean losesNothing() {
+        return allAck && allHaveAgents();
+    }
+
     /** For tables: what the promises depend on. */
     String kind() {
         boolean none = replicas.stream().noneMatch(ReplicaPlan::agent);

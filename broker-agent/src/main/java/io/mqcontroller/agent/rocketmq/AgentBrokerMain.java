@@ -125,6 +125,7 @@ public final class AgentBrokerMain {
         check(broker, store, properties);
         complete(broker, server, store, auth);
         store.overruled().ifPresent(notices::add);
+        notices.addAll(UncopiedProgress.warnings(parts));
         if (arguments.print().isPresent()) {
             notices.forEach(notice -> System.out.println("# " + notice));
             print(arguments.print().get(), parts);

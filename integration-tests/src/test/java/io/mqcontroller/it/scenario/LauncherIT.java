@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ManagedProcess;
@@ -225,6 +226,31 @@ class LauncherIT {
         Path lib = Files.createDirectory(folder.resolve("lib"));
         Files.createFile(lib.resolve("rocketmq-broker-5.1.4.jar"));
         assertRefused("mqbroker", "ROCKETMQ_HOME", folder.toString(), "5.3 to 5.5", "rocketmq-broker-5.1.4.jar");
+    }
+
+    @Test
+    void brokerWarnsOfEachFeatureWhoseProgressNoSlaveGets() {
+        Path file = Folders.writeProperties(
+                folder.resolve("broker.conf"),
+                Map.of(
+                        "enableControllerMode", "true",
+                        "controllerAddr", "127.0.0.1:" + Ports.free(),
+                        "timerRocksDBEnable", "true",
+                        "transRocksDBEnable", "True",
+                        "popConsumerKVServiceEnable", "true"));
+        ManagedProcess process = ManagedProcess.start(
+                "print",
+                folder,
+                List.of(Checkout.root().resolve("bin/mqbroker").toString(), "-c", file.toString(), "-p"),
+                ApacheCommand.launcherEnvironment("5.5.0", folder, "-Xms64m -Xmx128m"));
+
+        assertEquals(0, process.awaitExit(60), () -> process.tail(20));
+        assertEquals(
+                List.of("# timerRocksDBEnable", "# transRocksDBEnable", "# popConsumerKVServiceEnable"),
+                process.lines().stream()
+                        .filter(line -> line.contains("a failover may lose or repeat them"))
+                        .map(line -> line.substring(0, line.indexOf('=')))
+                        .toList());
     }
 
     private void assertRefused(String launcher, String variable, String value, String... parts) {

@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -100,7 +101,8 @@ public final class BrokerRoleNotifier implements RoleNotifier, AutoCloseable {
     public void close() {
         loop.execute(() -> {
             closed = true;
-            targets.values().forEach(Target::close);
+            // A copy: each one whose connection ends leaves the map.
+            List.copyOf(targets.values()).forEach(Target::close);
             targets.clear();
         });
     }

@@ -3,6 +3,9 @@ package io.mqcontroller.server.remoting;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.raft.transport.EventLoops;
 import io.mqcontroller.wire.remoting.FrameWriter;
@@ -21,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class BrokerRoleNotifierTest {
     private final EventLoops loops = EventLoops.start("test", 1);
@@ -148,6 +152,28 @@ class BrokerRoleNotifierTest {
         notifier.notifyRole("nowhere", FakeControllerService.group(0, 4, List.of(1L), 9));
         notifier.notifyRole("nowhere", withEpoch(4));
         await().until(() -> outcomes.equals(List.of(false)));
+    }
+
+    @Test
+    void closingEndsTheConnectionsWithoutAWarning() throws Exception {
+        Logger ofNetty = (Logger) LoggerFactory.getLogger("io.netty.util.concurrent");
+        ListAppender<ILoggingEvent> warnings = new ListAppender<>();
+        try (ServerSocket broker = listen()) {
+            notifier.notifyRole(address(broker), withEpoch(4));
+            try (Socket connection = broker.accept()) {
+                read(connection);
+                warnings.start();
+                ofNetty.addAppender(warnings);
+
+                notifier.close();
+                loops.group().next().submit(() -> {}).sync();
+
+                assertEquals(-1, connection.getInputStream().read());
+                assertEquals(List.of(), warnings.list);
+            }
+        } finally {
+            ofNetty.detachAppender(warnings);
+        }
     }
 
     private static BrokerGroup withEpoch(int masterEpoch) {

@@ -13,10 +13,10 @@ import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.ReplicaView;
 import io.mqcontroller.proto.controller.ServerFrame;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Tells all controllers that the broker takes no writes any more, and learns from the leader who is master now. */
 public final class EndReport implements AutoCloseable {
@@ -26,7 +26,10 @@ public final class EndReport implements AutoCloseable {
     private final LastWill will;
     private final ControllerAccess access;
     private final GroupName group;
-    private final Map<String, Line> lines = new HashMap<>();
+
+    /** A broker that stops asks on several threads. */
+    private final Map<String, Line> lines = new ConcurrentHashMap<>();
+
     private GroupView newest = GroupView.getDefaultInstance();
     private volatile ClientFrame request = ClientFrame.getDefaultInstance();
 

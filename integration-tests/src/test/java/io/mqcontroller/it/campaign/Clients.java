@@ -19,6 +19,7 @@ final class Clients implements AutoCloseable {
     private static final String ORDERS = "orders";
     private static final String LATER = "later";
     private static final int SENDS_PER_S = 30;
+    private static final int ORDERS_PER_S = 10;
     private static final int CALLS_EVERY_MS = 50;
 
     /** More than a batch of the replication. Only for agents: unmodified brokers are known to fail at half a message. */
@@ -45,7 +46,7 @@ final class Clients implements AutoCloseable {
             sides.add(TwoSides.watch(cluster.groups().get(i), SENDS_PER_S, largeBytes));
         }
         createTopic(ORDERS, group -> true);
-        traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS));
+        traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS, ORDERS_PER_S));
         Predicate<GroupPlan> losesNothing = hasNewAgents.and(GroupPlan::losesNothing);
         if (!plan.names(losesNothing).isEmpty()) {
             createTopic(LATER, losesNothing);

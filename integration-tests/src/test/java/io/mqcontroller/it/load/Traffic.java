@@ -19,8 +19,12 @@ public final class Traffic implements AutoCloseable {
     private final ClientProcess consumer;
 
     public Traffic(Path folder, String nameServers, String topic) {
+        this(folder, nameServers, topic, PER_SECOND);
+    }
+
+    public Traffic(Path folder, String nameServers, String topic, int perSecond) {
         consumer = ClientProcess.consumer(folder, nameServers, topic, "reader-of-" + topic);
-        producer = ClientProcess.ordinaryProducer(folder, nameServers, topic, topic, PER_SECOND, 1_000);
+        producer = ClientProcess.ordinaryProducer(folder, nameServers, topic, topic, perSecond, 1_000);
     }
 
     public List<Send> sends() {

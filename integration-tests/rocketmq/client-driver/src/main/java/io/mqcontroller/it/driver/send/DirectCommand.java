@@ -34,6 +34,9 @@ public final class DirectCommand {
     private static final int LARGE_EVERY = 20;
     private static final long LOOK_EVERY_MS = 20;
 
+    /** Connecting in vain for each message takes the CPU that the broker needs to start. */
+    private static final long CONNECT_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
     private final String topic;
     private final String keyPrefix;
@@ -79,6 +82,7 @@ public final class DirectCommand {
         private final String address;
         private final int number;
         private long sent;
+        private volatile long restsUntilNanos = System.nanoTime();
 
         Sender(String address, int number) {
             this.address = address;
@@ -87,12 +91,16 @@ public final class DirectCommand {
 
         @Override
         public void run() {
+            if (System.nanoTime() - restsUntilNanos < 0) {
+                return;
+            }
             String key = keyPrefix + "-" + number + "-" + sent++;
             long startMs = System.currentTimeMillis();
             unanswered.incrementAndGet();
             try {
                 client.invokeAsync(address, request(key, sent), timeoutMs, new Answer(startMs, key));
             } catch (RemotingConnectException e) {
+                restsUntilNanos = System.nanoTime() + CONNECT_AGAIN_NANOS;
                 report(startMs, "refused", key, "not connected");
             } catch (InterruptedException e) {
                 unanswered.decrementAndGet();
@@ -141,6 +149,9 @@ public final class DirectCommand {
 
             @Override
             public void operationFail(Throwable failure) {
+                if (failure instanceof RemotingConnectException) {
+                    restsUntilNanos = System.nanoTime() + CONNECT_AGAIN_NANOS;
+                }
                 report(startMs, "unknown", key, failure.getClass().getSimpleName());
             }
         }

@@ -7,6 +7,7 @@ import io.mqcontroller.it.campaign.IncidentKind.Lane;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The processes of one run, each on a host and a disk of its own, and the words in which incidents speak of them. */
 final class CampaignCluster implements AutoCloseable {
@@ -266,21 +268,21 @@ final class CampaignCluster implements AutoCloseable {
         return otherBrokers(group, master(group)).get(0);
     }
 
-    /** One without which the group still has all that it acknowledged: an operator empties no other one. */
-    Broker slaveThatIsNotNeeded(int group) {
-        Broker slave = slave(group);
-        boolean anotherLeads = groups.get(group)
-                .group()
-                .filter(view -> view.alive().stream()
-                        .anyMatch(id -> view.isMaster(id) && slave.id().stream().noneMatch(own -> own == id)))
-                .isPresent();
-        if (!anotherLeads) {
-            throw new IllegalStateException("nobody else is master");
+    /**
+     * Whether a group has all that it acknowledged without a broker that was killed: an operator empties no other one. Until the
+     * controllers have missed it they may still elect it.
+     */
+    boolean doesWithout(int group, Broker killed) {
+        Predicate<GroupView> missed = view -> killed.id().stream().noneMatch(view.alive()::contains);
+        try {
+            GroupView view = groups.get(group).awaitGroup("it is missed", 10, missed);
+            return view.alive().stream().anyMatch(view::isMaster);
+        } catch (AssertionError noLeader) {
+            return false;
         }
-        return slave;
     }
 
-    /** The same for what has to be done: fails with the words of the refusal. */
+    /** Runs an mqctl command; fails with the words of the refusal. */
     void operate(String... arguments) {
         OperatorCommand.Result result = mqctl(arguments);
         if (result.exitCode() != 0) {

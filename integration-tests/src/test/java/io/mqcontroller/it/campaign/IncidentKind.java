@@ -160,8 +160,12 @@ enum IncidentKind {
     }),
     /** Its disk was replaced: it comes back as a new replica. */
     SLAVE_EMPTIED(Lane.BROKERS, (cluster, incident) -> {
-        Broker slave = cluster.slaveThatIsNotNeeded(incident.group());
+        Broker slave = cluster.slave(incident.group());
         slave.close();
+        if (!cluster.doesWithout(incident.group(), slave)) {
+            slave.start();
+            throw new IllegalStateException("nobody else is master");
+        }
         Folders.empty(slave.store());
         return slave::start;
     }),

@@ -274,12 +274,14 @@ final class AgentBrokerController extends BrokerController {
         LogRanges log = new LogRanges(StoreInternals.innermost(getMessageStore()));
         LogRangeProcessor ranges = new LogRangeProcessor(log);
         LogStateProcessor state = new LogStateProcessor(this::isSpecialServiceRunning, log);
+        Staleness staleness = new Staleness(agent::status, replica);
         for (RemotingServer server : List.of(getRemotingServer(), getFastRemotingServer())) {
             ClientRequests.take(
                     server,
                     sends,
                     stock -> new PermittedProcessor(stock, writes, gate, heldSends),
-                    this::offsetRequests);
+                    stock -> offsetRequests(stock, staleness),
+                    stock -> new ReadRequestProcessor(stock, staleness::ofRole));
             server.registerProcessor(PeerQuestionProcessor.REQUEST_CODE, questions, null);
             server.registerProcessor(LogStateProcessor.REQUEST_CODE, state, null);
             server.registerProcessor(LogRangeProcessor.REQUEST_CODE, ranges, logReader);
@@ -288,9 +290,9 @@ final class AgentBrokerController extends BrokerController {
         }
     }
 
-    private OffsetRequestProcessor offsetRequests(NettyRequestProcessor processor) {
+    private OffsetRequestProcessor offsetRequests(NettyRequestProcessor processor, Staleness staleness) {
         return new OffsetRequestProcessor(
-                processor, writes, heldSends, replica.tables()::master, () -> getBrokerOuterAPI()
+                processor, writes, heldSends, replica.tables()::master, staleness::ofOffsets, () -> getBrokerOuterAPI()
                         .getRemotingClient());
     }
 

@@ -31,6 +31,7 @@ import org.apache.rocketmq.common.annotation.ImportantField;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.store.config.BrokerRole;
 
 /** The main class of {@code mqbroker -c FILE [-n NAMESRV]}, which starts Apache's broker with the agent in it. */
 public final class AgentBrokerMain {
@@ -203,6 +204,7 @@ public final class AgentBrokerMain {
         broker.setInBrokerContainer(false);
         // Set whatever the file says: no client is to find a master here before this broker is one.
         broker.setBrokerId(-1);
+        store.setBrokerRole(BrokerRole.SLAVE);
         System.setProperty(
                 "brokerLogDir", broker.isIsolateLogEnable() ? broker.getBrokerName() + "_" + broker.getBrokerId() : "");
         auth.setConfigName(broker.getBrokerName());

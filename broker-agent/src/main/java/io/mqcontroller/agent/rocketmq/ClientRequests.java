@@ -11,8 +11,8 @@ import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /**
- * Puts the agent between a broker's ports and what RocketMQ does with clients' requests: writes need a permit, and offsets their
- * master.
+ * Puts the agent between a broker's ports and what RocketMQ does with clients' requests: writes need a permit, and
+ * consumers a broker that is not stale.
  */
 final class ClientRequests {
     private static final int[] SEND_CODES = {
@@ -39,15 +39,18 @@ final class ClientRequests {
      * @param sends in the place of RocketMQ's processor
      * @param writes puts one before RocketMQ's
      * @param offsets likewise
+     * @param reads likewise
      */
     static void take(
             RemotingServer server,
             NettyRequestProcessor sends,
             UnaryOperator<NettyRequestProcessor> writes,
-            UnaryOperator<NettyRequestProcessor> offsets) {
+            UnaryOperator<NettyRequestProcessor> offsets,
+            UnaryOperator<NettyRequestProcessor> reads) {
         replace(server, SEND_CODES, stock -> sends, UnaryOperator.identity());
         replace(server, OTHER_WRITE_CODES, writes, UnaryOperator.identity());
         replace(server, OffsetRequestProcessor.CODES, offsets, UnaryOperator.identity());
+        replace(server, ReadRequestProcessor.CODES, reads, UnaryOperator.identity());
     }
 
     private static void replace(

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -17,15 +18,20 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  * a new master every 30 s. Offsets that they commit until then would stay in the tables of a slave, and the next
  * consumer of the group would begin before them.
  *
+ * <p>A question that only stale offsets could answer gets no answer, and the consumer asks again. A refusal would not do:
+ * RocketMQ's clients of version 4 take it for "no offset", and skip to the end of the queue.
+ *
  * @param processor RocketMQ's own
  * @param sends keeps offsets that are committed while the role is given away, for the next master
  * @param following the master that this broker follows; empty: it is the master itself, or gives the role away
+ * @param stale whether this broker's own offsets may be far behind those of the group
  */
 record OffsetRequestProcessor(
         NettyRequestProcessor processor,
         WritesInProgress writes,
         HeldSends sends,
         Supplier<Optional<FollowedMaster>> following,
+        BooleanSupplier stale,
         Supplier<RemotingClient> client)
         implements NettyRequestProcessor {
     static final int[] CODES = {RequestCode.UPDATE_CONSUMER_OFFSET, RequestCode.QUERY_CONSUMER_OFFSET};
@@ -43,37 +49,42 @@ record OffsetRequestProcessor(
             // This broker is elected perhaps, and not master yet: the one that has sent it tries again.
             return WriteAnswers.refused(request);
         }
-        return isKept(ctx, request) || isForwarded(ctx, request, master.get())
-                ? null
-                : processor.processRequest(ctx, request);
+        return isKept(ctx, request) || isForwarded(ctx, request, master.get()) ? null : byOwnTable(ctx, request);
     }
 
     private RemotingCommand answerAsMaster(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
         // Counted, so that a hand-over, which pauses writes, knows when the last commit is in the table.
         long ticket = writes.begin();
         try {
-            if (ticket == WritePermit.REFUSED) {
-                if (SendRelay.isPassedOn(request)) {
-                    return WriteAnswers.refused(request);
-                }
-                if (isKept(ctx, request)) {
-                    return null;
-                }
+            if (ticket != WritePermit.REFUSED) {
+                return processor.processRequest(ctx, request);
             }
-            return processor.processRequest(ctx, request);
+            if (SendRelay.isPassedOn(request)) {
+                return WriteAnswers.refused(request);
+            }
+            return isKept(ctx, request) ? null : byOwnTable(ctx, request);
         } finally {
             writes.end();
         }
+    }
+
+    /** Null: no answer. */
+    private RemotingCommand byOwnTable(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
+        return needsMaster(request) ? null : processor.processRequest(ctx, request);
+    }
+
+    private boolean needsMaster(RemotingCommand request) {
+        return !isCommit(request) && stale.getAsBoolean();
     }
 
     private boolean isKept(ChannelHandlerContext ctx, RemotingCommand request) {
         return isCommit(request) && sends.take(ctx, request);
     }
 
-    /** A question is not sent to a master that does not answer: the consumer would wait for nothing. */
+    /** A question that can be answered here is not sent to a master that does not answer. */
     private boolean isForwarded(ChannelHandlerContext ctx, RemotingCommand request, FollowedMaster master)
             throws InterruptedException {
-        return (isCommit(request) || master.answers())
+        return (isCommit(request) || master.answers() || needsMaster(request))
                 && new ForwardedRequest(ctx, request, master.address(), () -> answerHere(ctx, request))
                         .send(client.get(), TIMEOUT_MS);
     }
@@ -87,10 +98,13 @@ record OffsetRequestProcessor(
         return processor.rejectRequest();
     }
 
-    /** Answers from this broker's own tables: without the master they are the best that there is. */
+    /** For a request that the master has not answered. */
     private void answerHere(ChannelHandlerContext ctx, RemotingCommand request) {
         try {
-            SendRelay.answer(ctx, request, processor.processRequest(ctx, request));
+            RemotingCommand answer = byOwnTable(ctx, request);
+            if (answer != null) {
+                SendRelay.answer(ctx, request, answer);
+            }
         } catch (Exception e) {
             LOG.warn("agent: a request for consumer offsets failed", e);
         }

@@ -42,6 +42,14 @@ class ConsumerRelayTest {
         assertEquals(List.of(busy, busy, busy, ResponseCode.SUCCESS), codes());
     }
 
+    @Test
+    void aQuestionForAnOffsetIsNeverRefused() throws InterruptedException {
+        successor = Optional.empty();
+        relay.processRequest(
+                clients.context(), RemotingCommand.createRequestCommand(RequestCode.QUERY_CONSUMER_OFFSET, null));
+        assertEquals(List.of(), codes());
+    }
+
     private List<Integer> codes() {
         return clients.answers.stream().map(RemotingCommand::getCode).toList();
     }

@@ -26,11 +26,13 @@ class OffsetRequestProcessorTest {
     private final SendRelay relay =
             new SendRelay(next::client, Optional::empty, new SendRelay.Limits(LONG_MS, LONG_MS, 10));
     private Optional<FollowedMaster> following = Optional.empty();
+    private boolean stale;
     private final OffsetRequestProcessor offsets = new OffsetRequestProcessor(
             new Table(),
             new WritesInProgress(permit),
             new HeldSends(relay, () -> relay),
             () -> following,
+            () -> stale,
             next::client);
 
     /** RocketMQ's processor, which writes to this broker's own table. */
@@ -84,6 +86,39 @@ class OffsetRequestProcessorTest {
         assertNull(offsets.processRequest(clients.context(), commit()));
         assertEquals(1, next.passedOn.size());
         assertEquals(List.of(), ownTable);
+    }
+
+    @Test
+    void aSlaveThatHasTheOffsetsAnswersWhenItsMasterDoesNot() throws Exception {
+        following = Optional.of(new FollowedMaster(MASTER, false));
+        assertEquals(
+                ResponseCode.SUCCESS,
+                offsets.processRequest(clients.context(), question()).getCode());
+    }
+
+    @Test
+    void aStaleSlaveAsksItsMasterAndSaysNothingUntilThatAnswers() throws Exception {
+        stale = true;
+        following = Optional.of(new FollowedMaster(MASTER, false));
+        next.refusals.set(1);
+        assertNull(offsets.processRequest(clients.context(), question()));
+        assertEquals(0, clients.answers.size());
+
+        assertNull(offsets.processRequest(clients.context(), question()));
+        assertEquals(ResponseCode.SUCCESS, clients.answers.remove().getCode());
+        assertEquals(List.of(), ownTable);
+    }
+
+    @Test
+    void aStaleBrokerWithoutAMasterSaysNothing() throws Exception {
+        stale = true;
+        assertNull(offsets.processRequest(clients.context(), question()));
+        assertEquals(0, clients.answers.size());
+        assertEquals(List.of(), ownTable);
+    }
+
+    private static RemotingCommand question() {
+        return RemotingCommand.createRequestCommand(RequestCode.QUERY_CONSUMER_OFFSET, null);
     }
 
     private static RemotingCommand commit() {

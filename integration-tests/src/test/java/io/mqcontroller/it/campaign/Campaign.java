@@ -51,7 +51,12 @@ final class Campaign {
         try (CampaignCluster cluster = new CampaignCluster(plan);
                 Clients clients = new Clients(plan, cluster)) {
             Campaign campaign = new Campaign(plan, cluster, clients);
-            campaign.run();
+            try {
+                campaign.run();
+            } catch (RuntimeException | AssertionError brokenOff) {
+                // As an outcome, so that its evidence is kept and the next seed is run.
+                campaign.violations.add("the run broke off: " + brokenOff);
+            }
             Outcome outcome = new Outcome(
                     plan, campaign.story, campaign.struck, campaign.wholeAfterMs, campaign.groups, campaign.violations);
             if (!outcome.violations().isEmpty() || Boolean.getBoolean("campaign.keep")) {

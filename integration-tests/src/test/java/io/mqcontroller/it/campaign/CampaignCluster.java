@@ -149,26 +149,28 @@ final class CampaignCluster implements AutoCloseable {
         broker.start();
     }
 
-    /** As after the loss of a machine: a new controller takes the place of one, which never comes back. */
+    /** Fails unless each controller knows a leader and has mended its store, after a short while. */
+    void awaitControllersWhole() {
+        servers.await("the controllers are ready", 4, controllers()::isReady);
+    }
+
+    /**
+     * As after the loss of a machine: a new controller takes the place of one, which never comes back. A command that fails may have
+     * taken effect, so neither is switched off before the controllers have said who is a member.
+     */
     void replace(ControllerNode old) {
         ControllerNode fresh = controllers().startJoining();
-        try {
-            servers.await(
-                    fresh.id() + " is added",
-                    60,
-                    () -> mqctl("node", "add", fresh.id(), "--address", fresh.address(), "--wait", "30s")
-                                    .exitCode()
-                            == 0);
-            operate("node", "replace", old.id(), fresh.id(), "--yes", "--wait", "30s");
-            retire(old);
-        } catch (AssertionError | IllegalStateException notNow) {
-            try {
-                mqctl("node", "remove", fresh.id(), "--yes", "--wait", "30s");
-            } finally {
-                retire(fresh);
-            }
-            throw new IllegalStateException("not replaced", notNow);
-        }
+        servers.await(fresh.id() + " has replaced " + old.id(), 120, () -> {
+            mqctl("node", "add", fresh.id(), "--address", fresh.address(), "--wait", "30s");
+            OperatorCommand.Result replaced = mqctl("node", "replace", old.id(), fresh.id(), "--yes", "--wait", "30s");
+            return replaced.exitCode() == 0 || isNoMember(old);
+        });
+        retire(old);
+    }
+
+    private boolean isNoMember(ControllerNode node) {
+        OperatorCommand.Result members = mqctl("node", "list");
+        return members.exitCode() == 0 && members.output().lines().noneMatch(row -> row.startsWith(node.id() + " "));
     }
 
     /** The files of those that stay name the members, as the operator has corrected them. */

@@ -50,6 +50,8 @@ enum IncidentKind {
         return () -> cluster.disks().makeRoom(leader.storePath());
     }),
     FOLLOWER_WITH_FLIPPED_BIT(Lane.CONTROLLERS, (cluster, incident) -> {
+        // With two damaged stores of three nobody may lead.
+        cluster.awaitControllersWhole();
         ControllerNode follower = cluster.follower();
         follower.process().kill();
         if (cluster.controllers().kind().isOurs()) {

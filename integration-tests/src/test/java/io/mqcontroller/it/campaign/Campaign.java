@@ -88,8 +88,7 @@ final class Campaign {
         phase("is whole");
         for (int i = 0; violations.isEmpty() && i < plan.groups().size(); i++) {
             TwoSides sides = clients.sides().get(i);
-            Broker master = cluster.master(i);
-            check("the master acknowledges", () -> sides.awaitMore(master, MORE));
+            check("the group acknowledges", () -> sides.awaitMore(MORE));
         }
         clients.stopSending();
         phase("gets no messages any more");

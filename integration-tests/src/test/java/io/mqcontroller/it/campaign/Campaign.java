@@ -67,7 +67,7 @@ final class Campaign {
     }
 
     private void run() throws IOException, InterruptedException {
-        check("everything starts", () -> cluster.start(plan));
+        check("everything starts", cluster::start);
         if (violations.isEmpty()) {
             check("clients begin to work", clients::start);
         }

@@ -33,6 +33,7 @@ final class CampaignCluster implements AutoCloseable {
     private final Network network = Network.open();
     private final Disks disks = new Disks();
     private final WallClocks clocks = new WallClocks();
+    private final Plan plan;
     private final Placement placement;
     private final List<TestCluster> groups = new ArrayList<>();
     private final TestCluster servers;
@@ -43,6 +44,7 @@ final class CampaignCluster implements AutoCloseable {
 
     /** Prepares everything; nothing is started yet. */
     CampaignCluster(Plan plan) {
+        this.plan = plan;
         placement = plan.strikes(Lane.CLOCKS) ? clocks.on(network.hostForEach()) : network.hostForEach();
         TestCluster.Builder builder = TestCluster.of("campaign")
                 .controllers(plan.controllers())
@@ -61,7 +63,7 @@ final class CampaignCluster implements AutoCloseable {
     }
 
     /** Starts everything; returns when each group is whole. */
-    void start(Plan plan) {
+    void start() {
         servers.heal();
         for (int i = 0; i < plan.groups().size(); i++) {
             GroupPlan group = plan.groups().get(i);
@@ -75,32 +77,35 @@ final class CampaignCluster implements AutoCloseable {
         heal();
     }
 
-    private TestCluster prepare(GroupPlan plan) {
-        TestCluster.Builder builder = LaterMessages.servedBy(TestCluster.of(plan.name()))
-                .group(plan.name())
-                .brokers(plan.replicas().size())
+    private TestCluster prepare(GroupPlan group) {
+        TestCluster.Builder builder = LaterMessages.servedBy(TestCluster.of(group.name()))
+                .group(group.name())
+                .brokers(group.replicas().size())
                 .placement(placement)
-                .brokerKey("allAckInSyncStateSet", Boolean.toString(plan.allAck()))
-                .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(plan.outOfSyncMs()));
-        if (!plan.losesNothing()) {
+                .brokerKey("allAckInSyncStateSet", Boolean.toString(group.allAck()))
+                .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(group.outOfSyncMs()));
+        if (!group.losesNothing()) {
             // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.
             builder.brokerKey("timerFlushIntervalMs", "30000");
         }
-        if (plan.quickHeartbeats()) {
+        if (group.syncFlush()) {
+            builder.brokerKey("flushDiskType", "SYNC_FLUSH");
+        }
+        if (group.quickHeartbeats()) {
             builder.brokerKey("haSendHeartbeatInterval", "20");
         }
-        if (plan.tiered()) {
+        if (group.tiered()) {
             builder.brokerKey("messageStorePlugIn", "org.apache.rocketmq.tieredstore.TieredMessageStore")
                     .brokerKey(
                             "tieredBackendServiceProvider", "org.apache.rocketmq.tieredstore.provider.PosixFileSegment")
                     .brokerKey(
                             "tieredStoreFilePath",
-                            servers.folder().resolve("tier-" + plan.name()).toString());
+                            servers.folder().resolve("tier-" + group.name()).toString());
         }
         closing.ifPresent(files -> files.closeBrokers(builder));
         TestCluster prepared = builder.beside(servers);
-        for (int i = 0; i < plan.replicas().size(); i++) {
-            ReplicaPlan replica = plan.replicas().get(i);
+        for (int i = 0; i < group.replicas().size(); i++) {
+            ReplicaPlan replica = group.replicas().get(i);
             Broker broker = prepared.brokers().get(i);
             broker.useRelease(replica.release());
             broker.use(replica.agent() ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
@@ -282,6 +287,14 @@ final class CampaignCluster implements AutoCloseable {
         } catch (AssertionError noLeader) {
             return false;
         }
+    }
+
+    /** Whether a group promises to lose nothing, and a power cut at its master could take the only copy of a message. */
+    boolean dependsOnPowerOfMaster(int group) {
+        GroupPlan promised = plan.groups().get(group);
+        return promised.allAck()
+                && !promised.syncFlush()
+                && groups.get(group).group().map(view -> view.inSync().size()).orElse(1) < 2;
     }
 
     /** Runs an mqctl command; fails with the words of the refusal. */

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  * @param slaveFirst of such a pair the slave is started some seconds before the master
  * @param quickHeartbeats replicas tell each other every 20 ms how far they are: a slave whose connection ended is
  *     back before anybody has missed it
+ * @param syncFlush a master has a message on its disk before it acknowledges it
  */
 record GroupPlan(
         String name,
@@ -24,7 +25,8 @@ record GroupPlan(
         boolean tiered,
         boolean wasPair,
         boolean slaveFirst,
-        boolean quickHeartbeats) {
+        boolean quickHeartbeats,
+        boolean syncFlush) {
     static final String NEWEST = "5.5.0";
 
     private static final String OLDER = "5.3.3";
@@ -64,6 +66,7 @@ record GroupPlan(
                 .toList();
         // Drawn last: what earlier seeds mean stays as it was.
         boolean quickHeartbeats = random.nextInt(8) == 0;
+        boolean syncFlush = allAck && random.nextInt(4) == 0;
         // The slave of an old pair can't copy from a master without an agent.
         boolean agentsOnly = drawn.stream().allMatch(ReplicaPlan::agent);
         boolean newest = drawn.stream().allMatch(replica -> replica.release().equals(NEWEST));
@@ -75,12 +78,13 @@ record GroupPlan(
                 tiered && newest,
                 wasPair && agentsOnly,
                 slaveFirst && agentsOnly,
-                quickHeartbeats);
+                quickHeartbeats,
+                syncFlush);
     }
 
     /** The same brokers, new, without tiered storage and quick heartbeats. */
     GroupPlan ordinary() {
-        return new GroupPlan(name, replicas, allAck, outOfSyncMs, false, false, false, false);
+        return new GroupPlan(name, replicas, allAck, outOfSyncMs, false, false, false, false, syncFlush);
     }
 
     /** Only then two never acknowledge at the same time. */
@@ -103,7 +107,8 @@ record GroupPlan(
     public String toString() {
         return name + " (" + (allAck ? "all-ack" : "default rule") + ", out of sync after " + outOfSyncMs + " ms"
                 + (tiered ? ", tiered" : "") + (wasPair ? ", was a plain pair" : "")
-                + (slaveFirst ? " (slave first)" : "") + (quickHeartbeats ? ", quick heartbeats" : "") + "): "
+                + (slaveFirst ? " (slave first)" : "") + (quickHeartbeats ? ", quick heartbeats" : "")
+                + (syncFlush ? ", SYNC_FLUSH" : "") + "): "
                 + replicas.stream().map(ReplicaPlan::toString).collect(Collectors.joining(", "));
     }
 }

@@ -144,6 +144,9 @@ enum IncidentKind {
         if (master.kind() == BrokerKind.UNMODIFIED) {
             throw new IllegalStateException("without the agent it may have no identity afterwards");
         }
+        if (cluster.dependsOnPowerOfMaster(incident.group())) {
+            throw new IllegalStateException("it is alone in its SyncStateSet, and acknowledges before it syncs");
+        }
         cluster.disks().cutPower(master.store(), master.processes());
         return () -> {
             cluster.disks().restorePower(master.store());

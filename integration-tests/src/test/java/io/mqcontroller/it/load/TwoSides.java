@@ -53,11 +53,11 @@ public final class TwoSides implements AutoCloseable {
     /** The same with so many sends a second to each broker, some of which are larger by so many bytes. */
     public static TwoSides watch(TestCluster cluster, int ratePerS, int largeBytes) {
         TwoSides sides = new TwoSides(cluster, "sides" + TOPICS.incrementAndGet(), ratePerS, largeBytes);
-        sides.awaitMore(50);
+        sides.awaitMore(cluster.master(), 50);
         return sides;
     }
 
-    /** Waits until the group has acknowledged so many more messages than now, whoever is master. */
+    /** Waits for {@code count} further acknowledgements, from any broker of the group. */
     public void awaitMore(int count) {
         long enough = acknowledged() + count;
         cluster.await("the group acknowledges " + count + " more messages", 60, () -> acknowledged() >= enough);

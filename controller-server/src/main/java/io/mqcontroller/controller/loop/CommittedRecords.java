@@ -92,9 +92,38 @@ final class CommittedRecords {
         for (DecisionLog.Effect effect : effects) {
             recentStates.add(effect.index(), effect.after(), effect.records().size());
             // Entries before the first leader is known are this member's own log, read back after a start.
-            history.committed(effect, !effect.own() && !knowsLeader, elections.causes(), clock.nowMs());
+            boolean readBack = !effect.own() && !knowsLeader;
+            history.committed(effect, readBack, elections.causes(), clock.nowMs());
+            if (!readBack) {
+                effect.records().forEach(CommittedRecords::report);
+            }
             effect.records().forEach(record -> compareLogs(record, effect.before()));
             effect.records().forEach(record -> onEffect(record, effect.own()));
+        }
+    }
+
+    /** Each member logs these; a new master only the one that has decided it. */
+    private static void report(MetadataRecord record) {
+        if (record instanceof MetadataRecord.ReplicasRemoved removed) {
+            LOG.info("event=replicas_removed group={} brokers={}", removed.group(), removed.ids());
+        } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
+            LOG.info(
+                    "event=replica_drained group={} broker={} drained={}",
+                    drained.group(),
+                    drained.id(),
+                    drained.drained());
+        } else if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
+            LOG.info("event=weakest_ack_rule_recorded group={} rule={}", changed.group(), changed.rule());
+        } else if (record instanceof MetadataRecord.ReplicaLogParted parted) {
+            LOG.warn(
+                    "event=replica_log_parted group={} broker={} at={} effect=\"it does not join the SyncStateSet\"",
+                    parted.group(),
+                    parted.id(),
+                    parted.at().isPresent() ? parted.at().getAsLong() : "no more");
+        } else if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
+            LOG.info("event=master_lease_recorded lease_ms={}", changed.leaseMs());
+        } else if (record instanceof MetadataRecord.GroupRemoved removed) {
+            LOG.info("event=group_removed group={} kept={}", removed.group(), removed.tombstone());
         }
     }
 
@@ -121,27 +150,10 @@ final class CommittedRecords {
         } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
             removed.ids().forEach(id -> liveness.forget(new ReplicaKey(removed.group(), id)));
             elections.mayBeNeeded(removed.group());
-            LOG.info("event=replicas_removed group={} brokers={}", removed.group(), removed.ids());
         } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
-            LOG.info(
-                    "event=replica_drained group={} broker={} drained={}",
-                    drained.group(),
-                    drained.id(),
-                    drained.drained());
             drains.onChanged(drained.group());
-        } else if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
-            LOG.info("event=weakest_ack_rule_recorded group={} rule={}", changed.group(), changed.rule());
-        } else if (record instanceof MetadataRecord.ReplicaLogParted parted) {
-            LOG.warn(
-                    "event=replica_log_parted group={} broker={} at={} effect=\"it does not join the SyncStateSet\"",
-                    parted.group(),
-                    parted.id(),
-                    parted.at().isPresent() ? parted.at().getAsLong() : "no more");
-        } else if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
-            LOG.info("event=master_lease_recorded lease_ms={}", changed.leaseMs());
         } else if (record instanceof MetadataRecord.GroupRemoved removed) {
             forgetGroup(removed.group());
-            LOG.info("event=group_removed group={} kept={}", removed.group(), removed.tombstone());
         }
     }
 

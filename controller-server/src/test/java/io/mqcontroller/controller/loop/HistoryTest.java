@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Tests the events of the history. */
 class HistoryTest {
@@ -170,6 +174,30 @@ class HistoryTest {
         assertEquals(2, seen.all().size());
         assertEquals(0, seen.all().get(0).atWallMs());
         assertEquals(42, seen.all().get(1).atWallMs());
+    }
+
+    @Test
+    void whatIsReadBackFromTheOwnLogIsNotLoggedAsNews() {
+        h.group("g", 2);
+        Logger ofCore = (Logger) LoggerFactory.getLogger(ControllerCore.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        ofCore.addAppender(logged);
+        try {
+            h.ask(
+                    RequestHandler::drain,
+                    new ControllerService.Drain(
+                            Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(2)), "", true));
+            new CoreHarness().deliver(new ControllerEvent.Committed(h.raft.log));
+        } finally {
+            ofCore.detachAppender(logged);
+        }
+
+        assertEquals(
+                1,
+                logged.list.stream()
+                        .filter(line -> line.getMessage().startsWith("event=replica_drained"))
+                        .count());
     }
 
     @Test

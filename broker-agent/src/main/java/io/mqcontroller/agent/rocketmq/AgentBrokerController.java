@@ -153,6 +153,7 @@ final class AgentBrokerController extends BrokerController {
         if (!super.recoverAndInitService()) {
             return false;
         }
+        TransactionMetricsSaver.startIn(this);
         ReplicasManager stock = replicasManager;
         replicasManager = new AgentReplicasManager(this, agent, replica);
         replicasManager.setFenced(true);

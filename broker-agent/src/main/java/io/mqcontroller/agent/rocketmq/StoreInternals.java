@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.common.CountDownLatch2;
 import org.apache.rocketmq.common.ServiceThread;
@@ -33,7 +34,7 @@ import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
- * Reaches by reflection into private parts of Apache's store and ports. A part that is not as expected stops the start, with the
+ * Reaches by reflection into private parts of Apache's broker, store and ports. A part that is not as expected stops the start, with the
  * reason.
  */
 final class StoreInternals {
@@ -88,6 +89,12 @@ final class StoreInternals {
         if (handler != null) {
             set(handler.getClass(), handler, "tlsMode", mode);
         }
+    }
+
+    /** Ends the thread that saves the metrics of transactions; the broker ends this one in its place. */
+    static void replaceMetricsSaver(BrokerController broker, TransactionMetricsSaver saver) {
+        ((ServiceThread) get(BrokerController.class, broker, "transactionMetricsFlushService")).shutdown();
+        set(BrokerController.class, broker, "transactionMetricsFlushService", saver);
     }
 
     /** The thread that copies the master's log; nothing if there is none. */

@@ -65,7 +65,8 @@ public final class Broker implements AutoCloseable {
         this.keys.put("timerWheelEnable", "false");
         this.keys.put("registerNameServerPeriod", "10000");
         this.keys.put("diskMaxUsedSpaceRatio", "95");
-        // RocketMQ 5 keeps a core busy for so long at each start, 10 s by default, waiting for its first flush.
+        // An unmodified broker keeps a core busy for so long at each start, 10 s by default, waiting for its first
+        // flush.
         this.keys.put("transactionMetricFlushInterval", "500");
         this.keys.putAll(keys);
     }

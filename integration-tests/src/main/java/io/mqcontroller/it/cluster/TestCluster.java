@@ -255,7 +255,11 @@ public final class TestCluster implements AutoCloseable {
 
     /** One master, every broker alive and in the SyncStateSet. */
     public GroupView awaitAllInSync() {
-        return awaitGroup("every replica is alive and in the SyncStateSet", 120, view -> {
+        return awaitAllInSync(120);
+    }
+
+    public GroupView awaitAllInSync(long withinSeconds) {
+        return awaitGroup("every replica is alive and in the SyncStateSet", withinSeconds, view -> {
             SortedSet<Long> ids = new TreeSet<>();
             brokers.forEach(broker -> broker.id().ifPresent(ids::add));
             return ids.size() == brokers.size()

@@ -165,12 +165,18 @@ final class CampaignCluster implements AutoCloseable {
      */
     void replace(ControllerNode old) {
         ControllerNode fresh = controllers().startJoining();
-        servers.await(fresh.id() + " has replaced " + old.id(), 120, () -> {
+        servers.await(fresh.id() + " has replaced " + old.id(), 120, () -> tryToReplace(old, fresh));
+        retire(old);
+    }
+
+    private boolean tryToReplace(ControllerNode old, ControllerNode fresh) {
+        try {
             mqctl("node", "add", fresh.id(), "--address", fresh.address(), "--wait", "30s");
             OperatorCommand.Result replaced = mqctl("node", "replace", old.id(), fresh.id(), "--yes", "--wait", "30s");
             return replaced.exitCode() == 0 || isNoMember(old);
-        });
-        retire(old);
+        } catch (IllegalStateException tookTooLong) {
+            return false;
+        }
     }
 
     private boolean isNoMember(ControllerNode node) {
@@ -285,6 +291,16 @@ final class CampaignCluster implements AutoCloseable {
             GroupView view = groups.get(group).awaitGroup("it is missed", 10, missed);
             return view.alive().stream().anyMatch(view::isMaster);
         } catch (AssertionError noLeader) {
+            return false;
+        }
+    }
+
+    /** Whether all brokers of a group are in its SyncStateSet, now or in a moment. */
+    boolean isWhole(int group) {
+        try {
+            groups.get(group).awaitAllInSync(2);
+            return true;
+        } catch (AssertionError notYet) {
             return false;
         }
     }

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 /** Does to a cluster what a plan says, each at its time: one thread for each part of the cluster. */
 final class Incidents {
     private static final long TOO_LATE_MS = 10_000;
+    /** Then a group is left to recover. A slow machine would never get it up again, and faults would meet no messages. */
+    private static final int STRIKES_IN_A_ROW = 2;
 
     private final CampaignCluster cluster;
     private final List<String> story = Collections.synchronizedList(new ArrayList<>());
@@ -71,16 +73,25 @@ final class Incidents {
     }
 
     private Void inTurn(List<Incident> lane) throws InterruptedException {
+        int inARow = 0;
         for (Incident incident : lane) {
             sleepUntil(incident.beginMs());
             if (passedMs() - incident.beginMs() > TOO_LATE_MS) {
                 tell(incident + " was not possible: what was before it took too long");
                 continue;
             }
+            if (inARow == STRIKES_IN_A_ROW) {
+                if (incident.kind().lane() == Lane.BROKERS && !cluster.isWhole(incident.group())) {
+                    tell(incident + " was not possible: the group has not recovered yet");
+                    continue;
+                }
+                inARow = 0;
+            }
             Runnable undo;
             try {
                 undo = incident.kind().strike(cluster, incident);
                 struck.add(incident);
+                inARow++;
                 tell(incident + " began");
             } catch (IOException | IllegalStateException | AssertionError notNow) {
                 tell(incident + " was not possible: " + notNow.getMessage());

@@ -2,6 +2,7 @@ package io.mqcontroller.server.remoting;
 
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.raft.transport.ConnectionFailure;
 import io.mqcontroller.raft.transport.EventLoops;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.wire.remoting.FrameWriter;
@@ -220,7 +221,7 @@ public final class BrokerRoleNotifier implements RoleNotifier, AutoCloseable {
             observer.onNotification(false);
             if (!failedBefore) {
                 failedBefore = true;
-                LOG.warn("event=broker_unreachable address={} cause=\"{}\"", address, cause.toString());
+                LOG.warn("event=broker_unreachable address={} cause=\"{}\"", address, ConnectionFailure.inWords(cause));
                 loop.schedule(this::forgetIfFailed, IDLE_CLOSE_MS, TimeUnit.MILLISECONDS);
             }
         }

@@ -216,7 +216,7 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (!refused) {
             refused = true;
-            refusals.log(ctx.channel(), RefusalLog.said(String.valueOf(cause.getMessage())));
+            refusals.log(ctx.channel(), RefusalLog.said(ConnectionFailure.inWords(cause)));
         }
         ctx.close();
     }

@@ -158,7 +158,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        end(ctx, String.valueOf(cause.getMessage()));
+        end(ctx, ConnectionFailure.inWords(cause));
     }
 
     @Override

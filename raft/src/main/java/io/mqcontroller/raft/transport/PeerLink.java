@@ -251,7 +251,7 @@ final class PeerLink {
         channel = Optional.of(connecting.channel());
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                onFailure(connecting.channel(), String.valueOf(done.cause().getMessage()));
+                onFailure(connecting.channel(), ConnectionFailure.inWords(done.cause()));
                 if (welcomed && isRefusal(done.cause())) {
                     observer.onGone(peer);
                 }

@@ -59,7 +59,7 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
                 .connect(resolved);
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                incarnation.completeExceptionally(new IOException(done.cause()));
+                incarnation.completeExceptionally(failure(done.cause()));
             }
         });
         loop.schedule(
@@ -90,7 +90,11 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        incarnation.completeExceptionally(new IOException(cause));
+        incarnation.completeExceptionally(failure(cause));
+    }
+
+    private static IOException failure(Throwable cause) {
+        return new IOException(ConnectionFailure.inWords(cause), cause);
     }
 
     @Override

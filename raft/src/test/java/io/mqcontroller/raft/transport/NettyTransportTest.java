@@ -2,6 +2,7 @@ package io.mqcontroller.raft.transport;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -365,9 +366,11 @@ class NettyTransportTest {
         String address = "127.0.0.1:" + joining.listen(0).port();
         assertEquals(42, n0.transport.incarnationOf(n5, address).get(20, TimeUnit.SECONDS));
         for (String wrong : List.of(address + "0", "nowhere", "127.0.0.1:" + freePort())) {
-            assertThrows(
+            ExecutionException failed = assertThrows(
                     ExecutionException.class,
                     () -> n0.transport.incarnationOf(n5, wrong).get(20, TimeUnit.SECONDS));
+            String forOperators = failed.getCause().getMessage();
+            assertFalse(forOperators.contains("Exception"), forOperators);
         }
         ExecutionException other = assertThrows(
                 ExecutionException.class,

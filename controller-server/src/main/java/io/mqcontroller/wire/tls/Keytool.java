@@ -64,6 +64,8 @@ public final class Keytool {
     private static List<String> arguments(Subject wanted, boolean signed, Path store) {
         List<String> arguments = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                // It ends before the better compiler pays off, and takes half the CPU without it.
+                "-J-XX:TieredStopAtLevel=1",
                 "-genkeypair",
                 "-alias",
                 MADE,

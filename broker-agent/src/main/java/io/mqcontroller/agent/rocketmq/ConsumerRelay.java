@@ -61,7 +61,7 @@ final class ConsumerRelay implements NettyRequestProcessor {
     private void tryLater(ChannelHandlerContext ctx, RemotingCommand request) {
         master = Optional.empty();
         if (request.getCode() == RequestCode.QUERY_CONSUMER_OFFSET) {
-            // Clients of version 4 would take a refusal for "no offset", and skip to the end of the queue.
+            // Never refused, for the reason that OffsetRequestProcessor gives.
             return;
         }
         SendRelay.answer(

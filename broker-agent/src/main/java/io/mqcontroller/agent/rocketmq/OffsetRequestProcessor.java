@@ -19,7 +19,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  * consumer of the group would begin before them.
  *
  * <p>A question that only stale offsets could answer gets no answer, and the consumer asks again. A refusal would not do:
- * RocketMQ's clients of version 4 take it for "no offset", and skip to the end of the queue.
+ * RocketMQ's client 4.9.7 takes it for "no offset", and skips to the end of the queue.
  *
  * @param processor RocketMQ's own
  * @param sends keeps offsets that are committed while the role is given away, for the next master

@@ -35,6 +35,8 @@ class StaleBrokerIT {
     private static final int PULL_MESSAGE = 11;
     private static final int QUERY_CONSUMER_OFFSET = 14;
     private static final int UPDATE_CONSUMER_OFFSET = 15;
+    private static final int LITE_PULL_MESSAGE = 361;
+    private static final int POP_MESSAGE = 200_050;
     private static final int SYSTEM_BUSY = 2;
     private static final int PULL_OFFSET_MOVED = 21;
     private static final int ANSWER_MS = 30_000;
@@ -79,6 +81,9 @@ class StaleBrokerIT {
 
         master.process().thaw();
         awaitPullsRefused(master);
+        assertEquals(
+                SYSTEM_BUSY, ask(master, LITE_PULL_MESSAGE, PULL, ANSWER_MS).code());
+        assertEquals(SYSTEM_BUSY, ask(master, POP_MESSAGE, PULL, ANSWER_MS).code());
         assertFalse(master.hasLogged("-> SLAVE"));
         assertTrue(saysNothing(master));
 

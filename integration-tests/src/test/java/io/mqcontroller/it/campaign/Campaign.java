@@ -121,12 +121,12 @@ final class Campaign {
         if (group.allHaveAgents()) {
             check(group.name() + ": brokers take turns", ofGroup::checkTurns);
         }
-        List<Send> againstTheRule =
-                lost.stream().filter(send -> !mayBeLost(number, send)).toList();
-        if (!againstTheRule.isEmpty()) {
-            violations.add(group.name() + ": " + againstTheRule.size() + " acknowledged and gone, the first "
-                    + againstTheRule.get(0));
-        }
+        // One is enough: judging each of thousands would take an hour.
+        lost.stream()
+                .filter(send -> !mayBeLost(number, send))
+                .findFirst()
+                .ifPresent(first -> violations.add(group.name() + ": " + lost.size()
+                        + " acknowledged and gone, the first against the rule " + first));
         check(group.name() + ": all replicas hold the same", () -> awaitEqualLogs(number));
         if (group.allHaveAgents()) {
             check(group.name() + ": all replicas know the newest epoch", () -> awaitEqualEpochs(number));

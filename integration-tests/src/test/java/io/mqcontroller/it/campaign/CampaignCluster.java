@@ -83,7 +83,9 @@ final class CampaignCluster implements AutoCloseable {
                 .brokers(group.replicas().size())
                 .placement(placement)
                 .brokerKey("allAckInSyncStateSet", Boolean.toString(group.allAck()))
-                .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(group.outOfSyncMs()));
+                .brokerKey("haMaxTimeSlaveNotCatchup", Integer.toString(group.outOfSyncMs()))
+                // Else a full disk expires all but the newest file of the log.
+                .brokerKey("cleanFileForciblyEnable", "false");
         if (!group.losesNothing()) {
             // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.
             builder.brokerKey("timerFlushIntervalMs", "30000");

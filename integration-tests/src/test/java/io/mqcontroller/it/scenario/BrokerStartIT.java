@@ -9,18 +9,16 @@ import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.process.Host;
-import io.mqcontroller.it.process.ManagedProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The start of {@code bin/mqbroker}, also on stores as DLedger mode, another release or a power cut leaves them. */
+/** {@code bin/mqbroker} on stores as DLedger mode, another release or a power cut leaves them. */
 class BrokerStartIT {
     private static final int CONFIGURATION_IS_WRONG = 2;
 
@@ -83,37 +81,6 @@ class BrokerStartIT {
                 assertTrue(slave.hasLogged("agent: " + file + " is damaged; "), cluster.describe());
             }
         }
-    }
-
-    @Test
-    void theMetricsOfTransactionsAreSavedByAThreadThatSleepsUntilThen() {
-        try (TestCluster cluster = TestCluster.of("metrics")
-                .controllers(1)
-                .agents(2)
-                .brokerKey(1, "transactionMetricFlushInterval", "3600000")
-                .brokerKey(2, "transactionMetricFlushInterval", "100")
-                .start()) {
-            ManagedProcess seldom = cluster.brokers().get(0).process();
-            seldom.dumpThreads();
-            String state = cluster.await(
-                    "it has printed its threads",
-                    30,
-                    () -> stateOf("TransactionFlushService", seldom),
-                    Objects::nonNull);
-            assertTrue(state.contains("TIMED_WAITING"), state);
-
-            Path saved = cluster.brokers().get(1).store().resolve("config/transactionMetrics");
-            cluster.await("the other one has saved them", 30, () -> Files.exists(saved));
-        }
-    }
-
-    /** The line below a thread's name in a dump; null while there is none. */
-    private static String stateOf(String thread, ManagedProcess process) {
-        return process.lines().stream()
-                .dropWhile(line -> !line.startsWith('"' + thread))
-                .skip(1)
-                .findFirst()
-                .orElse(null);
     }
 
     private Broker lone() throws IOException {

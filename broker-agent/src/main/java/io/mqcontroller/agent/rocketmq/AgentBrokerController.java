@@ -153,7 +153,7 @@ final class AgentBrokerController extends BrokerController {
         if (!super.recoverAndInitService()) {
             return false;
         }
-        TransactionMetricsSaver.startIn(this);
+        TransactionThreads.replaceIn(this);
         ReplicasManager stock = replicasManager;
         replicasManager = new AgentReplicasManager(this, agent, replica);
         replicasManager.setFenced(true);

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.common.CountDownLatch2;
 import org.apache.rocketmq.common.ServiceThread;
@@ -91,10 +90,11 @@ final class StoreInternals {
         }
     }
 
-    /** Ends the thread that saves the metrics of transactions; the broker ends this one in its place. */
-    static void replaceMetricsSaver(BrokerController broker, TransactionMetricsSaver saver) {
-        ((ServiceThread) get(BrokerController.class, broker, "transactionMetricsFlushService")).shutdown();
-        set(BrokerController.class, broker, "transactionMetricsFlushService", saver);
+    /** Ends the thread in a field, and starts another one in its place. */
+    static <T> void replaceThread(Class<T> type, T owner, String field, ServiceThread replacement) {
+        ((ServiceThread) get(type, owner, field)).shutdown();
+        set(type, owner, field, replacement);
+        replacement.start();
     }
 
     /** The thread that copies the master's log; nothing if there is none. */

@@ -12,7 +12,9 @@ public enum BrokerKind {
     UNMODIFIED {
         @Override
         List<String> command(Product product, String version, Path home, String jvmOptions, Path configuration) {
-            return ApacheCommand.of(version, home, jvmOptions, "broker.BrokerStartup", "-c", configuration.toString());
+            // As RocketMQ's runbroker.sh. Else the limit is the heap's, and each thread that writes takes 4 MB of it.
+            String options = "-XX:MaxDirectMemorySize=15g " + jvmOptions;
+            return ApacheCommand.of(version, home, options, "broker.BrokerStartup", "-c", configuration.toString());
         }
 
         @Override

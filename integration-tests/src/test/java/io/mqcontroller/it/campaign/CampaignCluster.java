@@ -89,6 +89,8 @@ final class CampaignCluster implements AutoCloseable {
         if (!group.losesNothing()) {
             // Its timer stays empty, and RocketMQ would compare 38 MB each second: a third of a broker's CPU.
             builder.brokerKey("timerFlushIntervalMs", "30000");
+            // Else messages that must not be lost come here when their own groups have no master.
+            builder.brokerKey("autoCreateTopicEnable", "false");
         }
         if (group.syncFlush()) {
             builder.brokerKey("flushDiskType", "SYNC_FLUSH");

@@ -73,7 +73,10 @@ final class VerifyCommand extends SessionCommand {
     }
 
     private static List<Said> ask(Controllers controllers) throws CallException {
-        List<Node> nodes = ClusterStatus.ask(controllers).nodes();
+        // Members would be asked for the old entry at which such a one stands, and have forgotten it.
+        List<Node> nodes = ClusterStatus.ask(controllers).nodes().stream()
+                .filter(node -> !node.isOutside())
+                .toList();
         List<Node> there =
                 nodes.stream().filter(node -> node.said().isPresent()).toList();
         long index = there.stream()

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.ZipFile;
@@ -40,6 +41,7 @@ class InspectionCommandsTest {
 
     private volatile ByteString otherHash = hash(1);
     private volatile long otherSequence = 4;
+    private volatile MemberPart otherPart = MemberPart.VOTER;
     private volatile String otherValue = "1000";
     private final Map<String, String> changed = new ConcurrentHashMap<>();
     private final FakeController other = new FakeController(request -> answer(request, "n1"));
@@ -72,7 +74,7 @@ class InspectionCommandsTest {
                 ok.setOperator(OperatorReply.newBuilder()
                         .setNodeStatus(NodeStatusReply.newBuilder()
                                 .setNodeId(id)
-                                .setOwnPart(MemberPart.VOTER)
+                                .setOwnPart(second ? otherPart : MemberPart.VOTER)
                                 .setAppliedIndex(9)));
             case STATE_HASH ->
                 ok.setOperator(OperatorReply.newBuilder()
@@ -174,6 +176,17 @@ class InspectionCommandsTest {
         other.close();
         assertEquals(0, ctl.run("--endpoints", both, "status"), ctl::output);
         assertTrue(ctl.output().contains("Controller n1 at " + other.endpoint() + " does not answer"), ctl.output());
+    }
+
+    @Test
+    void oneThatWasRemovedOrWaitsToJoinIsNotCompared() {
+        otherSequence = 0;
+        for (MemberPart part : List.of(MemberPart.REMOVED, MemberPart.WAITING_TO_JOIN)) {
+            otherPart = part;
+            assertEquals(0, ctl.run("verify"), ctl::output);
+        }
+        otherPart = MemberPart.LEARNER;
+        assertEquals(3, ctl.run("verify"), ctl::output);
     }
 
     @Test

@@ -62,6 +62,13 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers) {
             return said.filter(s -> s.getOwnPart() == MemberPart.REMOVED).isPresent();
         }
 
+        /** Whether it answers, and gets no log: it was removed, or is not added yet. */
+        public boolean isOutside() {
+            return wasRemoved()
+                    || said.filter(s -> s.getOwnPart() == MemberPart.WAITING_TO_JOIN)
+                            .isPresent();
+        }
+
         boolean isSound() {
             return wasRemoved()
                     || failure.isEmpty()

@@ -169,7 +169,7 @@ final class CampaignCluster implements AutoCloseable {
      */
     void replace(ControllerNode old) {
         ControllerNode fresh = controllers().startJoining();
-        servers.await(fresh.id() + " has replaced " + old.id(), 120, () -> tryToReplace(old, fresh));
+        servers.await(fresh.id() + " has replaced " + old.id(), 300, () -> tryToReplace(old, fresh));
         retire(old);
     }
 

@@ -170,7 +170,7 @@ final class Campaign {
     private void checkConsumers() {
         // Where messages were lost, checkMessages has judged that.
         Set<String> mayLose = groups.stream()
-                .filter(group -> !group.plan().allAck() || group.lost() > 0)
+                .filter(group -> group.plan().mayLoseSome() || group.lost() > 0)
                 .map(group -> group.plan().name())
                 .collect(Collectors.toSet());
         Traffic traffic = clients.traffic();

@@ -15,7 +15,6 @@ import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.log.DiskReserve;
 import io.mqcontroller.raft.log.SelfRepairingLogStore;
 import io.mqcontroller.raft.node.FaultHandler;
-import io.mqcontroller.raft.node.MemberState;
 import io.mqcontroller.raft.node.RaftNode;
 import io.mqcontroller.raft.node.RememberedStores;
 import io.mqcontroller.raft.transport.EventLoops;
@@ -90,7 +89,6 @@ final class ControllerDaemon implements AutoCloseable {
     private final ExecutorService blockingCalls = blockingCalls();
     private Optional<RpcServer> rpc = Optional.empty();
     private Optional<HttpPort> http = Optional.empty();
-    private volatile boolean raftStarted;
     private volatile boolean stopping;
 
     private ControllerDaemon(Loaded loaded, String version, FaultHandler faults) {
@@ -179,7 +177,7 @@ final class ControllerDaemon implements AutoCloseable {
         stops.add(loop::close);
         stops.add(node::close);
         loop.start(node);
-        Supplier<RaftStatus> recorded = () -> raftStarted ? node.status() : notStarted(config.self());
+        Supplier<RaftStatus> recorded = () -> node.isStarted() ? node.status() : notStarted(config.self());
         Supplier<RaftStatus> status = new MovedMembers(config, recorded, transport::moved);
         raftMetrics.watch(status);
         apacheMetrics.ifPresent(names -> names.watch(
@@ -192,12 +190,7 @@ final class ControllerDaemon implements AutoCloseable {
         List<HealthCheck> alive = Health.live(loops, loop::isRunning);
         AtomicBoolean drained = new AtomicBoolean();
         List<HealthCheck> ready = new ArrayList<>(Health.ready(
-                alive,
-                status,
-                () -> raftStarted ? node.memberState() : MemberState.FORMING,
-                () -> stopping,
-                drained::get,
-                config.store()));
+                alive, status, new NodeMembership(node, status)::state, () -> stopping, drained::get, config.store()));
         ready.addAll(security.checks());
         ProblemReporter problems = new ProblemReporter(loop::view, live::expectsOneReplica, System::currentTimeMillis);
         new GroupProblemMetrics(metrics, loop::view, problems);
@@ -330,7 +323,6 @@ final class ControllerDaemon implements AutoCloseable {
 
     private void startRaft(RaftNode node) throws IOException {
         node.start();
-        raftStarted = true;
         sayWhoRules(node.status());
         stops.add(() -> rpc.ifPresent(RpcServer::stopAccepting));
         stops.add(() -> LeadershipHandover.from(node));

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Adapts a {@link RaftNode} to {@link ControllerMembership}.
+ * Adapts a {@link RaftNode} to {@link ControllerMembership}, also while it still reads its log.
  *
  * @param current status of the node, with the present addresses of its members
  */
@@ -35,7 +35,7 @@ public record NodeMembership(RaftNode node, Supplier<RaftStatus> current) implem
 
     @Override
     public MemberState state() {
-        return node.memberState();
+        return node.isStarted() ? node.memberState() : MemberState.FORMING;
     }
 
     @Override

@@ -203,6 +203,10 @@ public final class RaftNode implements AutoCloseable {
      * @return as {@link #changeMembership}
      */
     public CompletableFuture<MembershipResult> addLearner(NodeId id, String address) {
+        if (!isStarted()) {
+            return CompletableFuture.completedFuture(
+                    new MembershipResult.NotDone(MembershipRejection.NOT_LEADER, Optional.empty()));
+        }
         RaftStatus now = status();
         if (now.role() != RoleName.LEADER) {
             return CompletableFuture.completedFuture(
@@ -247,6 +251,11 @@ public final class RaftNode implements AutoCloseable {
         return running.orElseThrow(() -> new IllegalStateException("the node is not started"))
                 .loop()
                 .status();
+    }
+
+    /** Whether {@link #start} has read the store back, so that the node has a status. Any thread. */
+    public boolean isStarted() {
+        return running.isPresent();
     }
 
     /** Whether the node has met a fault or was closed: it does nothing any more. */

@@ -1,6 +1,5 @@
 package io.mqcontroller.it.calls;
 
-import io.mqcontroller.it.broker.SimulatedBroker;
 import io.mqcontroller.it.broker.SimulatedGroup;
 import io.mqcontroller.it.check.GroupAnswer;
 import io.mqcontroller.it.check.GroupAnswer.Roles;
@@ -15,9 +14,11 @@ import io.mqcontroller.raft.linearizability.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 
 /**
  * Clients at work on a few groups of their own, from whose beginning on all that they call and are told is taken down. The
@@ -47,6 +49,7 @@ public final class ClientHistory implements AutoCloseable {
     private final List<SimulatedGroup> groups = new ArrayList<>();
     private final List<HistoryClient> clients = new ArrayList<>();
     private final List<ScheduledFuture<?>> work = new ArrayList<>();
+    private final Set<String> beatenTo = new HashSet<>();
     private final Map<String, GroupState> before = new HashMap<>();
     private final Map<String, Roles> lastSeen = new ConcurrentHashMap<>();
     private final Map<String, Long> nextIds = new ConcurrentHashMap<>();
@@ -57,7 +60,7 @@ public final class ClientHistory implements AutoCloseable {
 
     private volatile long faultNanos;
     private volatile long firstChangeAfterMs = -1;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(CLIENTS);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(CLIENTS + 1);
 
     /** @param paceMs how long each client rests between two calls */
     public ClientHistory(ControllerCluster controllers, int paceMs) throws IOException {
@@ -67,17 +70,29 @@ public final class ClientHistory implements AutoCloseable {
             groups.add(group);
             takeDownBeginning(group);
         }
-        for (SimulatedGroup group : groups) {
-            for (long id = 1; id <= REPLICAS; id++) {
-                SimulatedBroker replica = group.broker(id);
-                controllers.nodes().forEach(node -> replica.keepBeatingTo(node.address()));
-            }
-        }
+        beatToNewControllers();
+        work.add(threads.scheduleWithFixedDelay(this::beatToNewControllers, 1, 1, TimeUnit.SECONDS));
         for (int i = 0; i < CLIENTS; i++) {
             HistoryClient client = newClient(i);
             clients.add(client);
             work.add(threads.scheduleWithFixedDelay(client::callAnything, 0, paceMs, TimeUnit.MILLISECONDS));
         }
+    }
+
+    /** One that has replaced another may lead, and would take all masters for dead. */
+    private void beatToNewControllers() {
+        for (String address : addresses()) {
+            if (beatenTo.add(address)) {
+                for (SimulatedGroup group : groups) {
+                    LongStream.rangeClosed(1, REPLICAS)
+                            .forEach(id -> group.broker(id).keepBeatingTo(address));
+                }
+            }
+        }
+    }
+
+    private List<String> addresses() {
+        return controllers.nodes().stream().map(ControllerNode::address).toList();
     }
 
     private void takeDownBeginning(SimulatedGroup group) {
@@ -96,10 +111,7 @@ public final class ClientHistory implements AutoCloseable {
 
     private HistoryClient newClient(long id) {
         return new HistoryClient(
-                id,
-                controllers.nodes().stream().map(ControllerNode::address).toList(),
-                groups.stream().map(SimulatedGroup::name).toList(),
-                this);
+                id, this::addresses, groups.stream().map(SimulatedGroup::name).toList(), this);
     }
 
     History<GroupRequest, GroupAnswer> calls() {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * A client that takes down what it calls and what it is told: one call at a time, to the controller that answered last, and to
@@ -27,7 +28,7 @@ final class HistoryClient implements AutoCloseable {
     private static final int NOT_LEADER = 2007;
 
     private final long id;
-    private final List<String> controllers;
+    private final Supplier<List<String>> controllers;
     private final List<String> groups;
     private final ClientHistory told;
     private final SplittableRandom random;
@@ -35,7 +36,7 @@ final class HistoryClient implements AutoCloseable {
     private ControllerClient connection;
     private long applications;
 
-    HistoryClient(long id, List<String> controllers, List<String> groups, ClientHistory told) {
+    HistoryClient(long id, Supplier<List<String>> controllers, List<String> groups, ClientHistory told) {
         this.id = id;
         this.controllers = controllers;
         this.groups = groups;
@@ -52,7 +53,8 @@ final class HistoryClient implements AutoCloseable {
     boolean call(GroupRequest request) {
         try {
             if (connection == null) {
-                connection = new ControllerClient(controllers.get(next), TIMEOUT_MS);
+                List<String> addresses = controllers.get();
+                connection = new ControllerClient(addresses.get(next % addresses.size()), TIMEOUT_MS);
             }
         } catch (IOException nobodyThere) {
             turnToTheNext();
@@ -82,7 +84,7 @@ final class HistoryClient implements AutoCloseable {
 
     private void turnToTheNext() {
         close();
-        next = (next + 1) % controllers.size();
+        next++;
     }
 
     private GroupRequest anyRequest(String group) {

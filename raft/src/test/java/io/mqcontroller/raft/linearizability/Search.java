@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Searches one partition for a linearization: depth first, each placed operation on top of those before it. */
 final class Search<S, I, O> {
@@ -163,10 +164,10 @@ final class Search<S, I, O> {
         StringBuilder text = new StringBuilder();
         text.append(answeredPlaced).append(" of ").append(answered).append(" answers have a place, ending in ");
         text.append(state).append("; none of these can come next:");
-        int shown = 0;
-        for (int i = placed.nextClearBit(0); i < end && shown < SHOWN; i = placed.nextClearBit(i + 1)) {
-            text.append("\n  ").append(operations.get(i));
-            shown++;
+        // The newest: calls that were never answered may be many, and stand in nobody's way.
+        int[] open = IntStream.range(0, end).filter(i -> !placed.get(i)).toArray();
+        for (int i = Math.max(0, open.length - SHOWN); i < open.length; i++) {
+            text.append("\n  ").append(operations.get(open[i]));
         }
         return text.toString();
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -183,6 +184,7 @@ class HistoryTest {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         ofCore.addAppender(logged);
+        ofCore.setLevel(Level.INFO);
         try {
             h.ask(
                     RequestHandler::drain,
@@ -190,6 +192,7 @@ class HistoryTest {
                             Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(2)), "", true));
             new CoreHarness().deliver(new ControllerEvent.Committed(h.raft.log));
         } finally {
+            ofCore.setLevel(null);
             ofCore.detachAppender(logged);
         }
 

@@ -11,6 +11,8 @@ import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +57,14 @@ class StaleBrokerIT {
                 // As in the file of a master from before controllers.
                 .brokerKey("brokerRole", "ASYNC_MASTER")
                 .start();
-        List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
-        ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), TOPIC, 1, brokers);
         master = cluster.master();
         slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
+        // Not at the slave too: a copy of the master's table that is under way would remove it there for a second.
+        ClientProcess.createTopic(
+                cluster.folder(), cluster.nameServer().address(), TOPIC, 1, List.of(master.address()));
+        Path topics = slave.store().resolve("config/topics.json");
+        cluster.await(
+                "the slave has the topic", 60, () -> Files.readString(topics).contains('"' + TOPIC + '"'));
         commit(master, 5);
     }
 

@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -123,7 +123,8 @@ final class Campaign {
         }
         // One is enough: judging each of thousands would take an hour.
         lost.stream()
-                .filter(send -> !mayBeLost(number, send))
+                .filter(send ->
+                        !mayBeLost(number, send, broker -> ofGroup.sends(broker).contains(send)))
                 .findFirst()
                 .ifPresent(first -> violations.add(group.name() + ": " + lost.size()
                         + " acknowledged and gone, the first against the rule " + first));
@@ -134,17 +135,24 @@ final class Campaign {
         return new GroupOutcome(group, ofGroup.acknowledged(), lost.size(), bothAtOnce, ofGroup.longestSilenceMs());
     }
 
-    private boolean mayBeLost(int number, Send send) {
+    /** @param byWhom the brokers that may have acknowledged it */
+    private boolean mayBeLost(int number, Send send, Predicate<Broker> byWhom) {
         GroupPlan group = plan.groups().get(number);
-        TwoSides ofGroup = clients.sides().get(number);
-        if (!group.allAck()) {
-            return !group.allHaveAgents() || ofGroup.isOfItsLast(send, LAST_OF_A_MASTER_MS);
+        if (!group.allAck() && !group.allHaveAgents()) {
+            return true;
         }
-        return ofGroup.isOfItsLast(send, LAST_OF_A_MASTER_MS)
-                && IntStream.range(0, group.replicas().size())
-                        .filter(i -> group.replicas().get(i).dropsSlavesUnasked())
-                        .anyMatch(i ->
-                                ofGroup.sends(cluster.brokers(number).get(i)).contains(send));
+        return IntStream.range(0, group.replicas().size())
+                .filter(i -> !group.allAck() || group.replicas().get(i).dropsSlavesUnasked())
+                .mapToObj(cluster.brokers(number)::get)
+                .filter(byWhom)
+                .anyMatch(broker ->
+                        clients.sides().get(number).isAmongItsLast(broker, send.endMs(), LAST_OF_A_MASTER_MS));
+    }
+
+    /** Where a log was cut, a consumer that had read the lost messages skips those that took their offsets. */
+    private boolean mayBeMissed(int number, Send send) {
+        GroupOutcome group = groups.get(number);
+        return !group.plan().allAck() || group.lost() > 0 || mayBeLost(number, send, anyBroker -> true);
     }
 
     private void awaitEqualLogs(int number) {
@@ -168,15 +176,20 @@ final class Campaign {
     }
 
     private void checkConsumers() {
-        // Where messages were lost, checkMessages has judged that.
-        Set<String> mayLose = groups.stream()
-                .filter(group -> group.plan().mayLoseSome() || group.lost() > 0)
-                .map(group -> group.plan().name())
-                .collect(Collectors.toSet());
         Traffic traffic = clients.traffic();
-        check("all that was acknowledged is consumed", () -> cluster.groups()
-                .get(0)
-                .await("nothing is missing", 90, () -> traffic.missing(mayLose).isEmpty()));
+        for (int i = 0; i < groups.size(); i++) {
+            int number = i;
+            String name = plan.groups().get(number).name();
+            check(name + ": all that was acknowledged is consumed", () -> cluster.groups()
+                    .get(number)
+                    .await(
+                            "nothing is missing",
+                            90,
+                            () -> traffic.missingFrom(name).stream()
+                                    .filter(send -> !mayBeMissed(number, send))
+                                    .findFirst(),
+                            Optional::isEmpty));
+        }
         clients.later()
                 .ifPresent(later -> check(
                         "delayed messages, transactions and retries are consumed",

@@ -97,11 +97,6 @@ record GroupPlan(
         return allAck && allHaveAgents();
     }
 
-    /** Whether a master of it may acknowledge what its successor does not have. */
-    boolean mayLoseSome() {
-        return !allAck || replicas.stream().anyMatch(ReplicaPlan::dropsSlavesUnasked);
-    }
-
     /** For tables: what the promises depend on. */
     String kind() {
         boolean none = replicas.stream().noneMatch(ReplicaPlan::agent);

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A producer and a consumer as applications have them, which go on whatever happens to the servers, and what became of the messages. */
 public final class Traffic implements AutoCloseable {
@@ -50,19 +52,18 @@ public final class Traffic implements AutoCloseable {
 
     /** What was acknowledged and has not been consumed yet. */
     public Set<String> missing() {
-        return missing(Set.of());
+        return unconsumed().map(Send::key).collect(Collectors.toSet());
     }
 
-    /** The same, without what was acknowledged by groups that may lose it. */
-    public Set<String> missing(Set<String> groupsLeftOut) {
-        Set<String> missing = new HashSet<>();
-        sends().stream()
-                .filter(send -> send.isAcknowledged()
-                        && groupsLeftOut.stream()
-                                .noneMatch(group -> send.detail().endsWith(" " + group)))
-                .forEach(send -> missing.add(send.key()));
-        received().forEach(missing::remove);
-        return missing;
+    /** The same of what one group has acknowledged. */
+    public List<Send> missingFrom(String group) {
+        return unconsumed().filter(send -> send.detail().endsWith(" " + group)).toList();
+    }
+
+    private Stream<Send> unconsumed() {
+        List<Send> sends = sends();
+        Set<String> received = new HashSet<>(received());
+        return sends.stream().filter(send -> send.isAcknowledged() && !received.contains(send.key()));
     }
 
     /** By how much the consumer was put back at most, by one of these groups. */

@@ -156,23 +156,23 @@ public final class TwoSides implements AutoCloseable {
     }
 
     /**
-     * Whether a message is one of the last that its broker acknowledged before the group got another master, or a new epoch. That may
-     * come much later: without controllers nobody is elected.
+     * Whether what was acknowledged at this moment may be among the last that this broker acknowledged before the group got another
+     * master, or a new epoch. That may come much later: without controllers nobody is elected.
      */
-    public boolean isOfItsLast(Send send, long withinMs) {
+    public boolean isAmongItsLast(Broker broker, long acknowledgedMs, long withinMs) {
         OptionalLong changedAtMs = watch.seen().stream()
                 .skip(1)
                 .mapToLong(Seen::atMs)
-                .filter(atMs -> atMs >= send.endMs() - withinMs)
+                .filter(atMs -> atMs >= acknowledgedMs - withinMs)
                 .min();
         return changedAtMs.isPresent()
-                && sendsByBroker().values().stream()
-                        .filter(ofOne -> ofOne.contains(send))
-                        .flatMap(List::stream)
+                && sends(broker).stream()
                         .filter(Send::isAcknowledged)
                         .mapToLong(Send::endMs)
-                        .filter(endMs -> endMs <= changedAtMs.getAsLong())
-                        .allMatch(endMs -> endMs - send.endMs() <= withinMs);
+                        .filter(endMs -> endMs <= Math.max(changedAtMs.getAsLong(), acknowledgedMs))
+                        .max()
+                        .stream()
+                        .anyMatch(lastMs -> Math.abs(lastMs - acknowledgedMs) <= withinMs);
     }
 
     /** The longest time in which nobody acknowledged anything. */

@@ -82,12 +82,18 @@ public final class ControllerCluster implements AutoCloseable {
 
     /** A new node, started so that it waits to be added to the cluster; its configuration names those that are there. */
     public ControllerNode startJoining() {
+        ControllerNode node = prepareJoining();
+        start(node);
+        return node;
+    }
+
+    /** The same, not yet started. */
+    public ControllerNode prepareJoining() {
         nextNumber = Math.max(nextNumber, nodes.size());
         String id = "n" + nextNumber++;
         ControllerNode node = new ControllerNode(kind, id, placement.hostOf(id), folder)
                 .withKey("controllerInitialClusterState", "existing");
         nodes.add(node);
-        start(node);
         return node;
     }
 

@@ -168,7 +168,9 @@ final class CampaignCluster implements AutoCloseable {
      * taken effect, so neither is switched off before the controllers have said who is a member.
      */
     void replace(ControllerNode old) {
-        ControllerNode fresh = controllers().startJoining();
+        ControllerNode fresh = controllers().prepareJoining();
+        disks.mountAt(fresh.storePath());
+        controllers().start(fresh);
         servers.await(fresh.id() + " has replaced " + old.id(), 300, () -> tryToReplace(old, fresh));
         retire(old);
     }

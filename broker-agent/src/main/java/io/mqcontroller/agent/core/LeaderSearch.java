@@ -24,7 +24,7 @@ final class LeaderSearch {
      */
     private static final long HINTS_COUNT_AFTER_MS = 1_500;
 
-    /** How often a leader that others name, and that greets too late, is given twice the time, before it counts as silent. */
+    /** How often the time for a greeting is doubled. A leader that others name, and that is still too late, counts as silent. */
     private static final int MORE_TIME = 2;
 
     private static final String NO_ANSWER = "does not answer";
@@ -54,6 +54,12 @@ final class LeaderSearch {
      * on a busy machine; who gave up each time would never get there, and its broker would count as dead.
      */
     private final SortedMap<String, Integer> lateGreetings = new TreeMap<>();
+
+    /**
+     * Greetings that were too late since the last one in time. When nobody is in time, this machine is slow, or far away: each round
+     * of them doubles the time for all.
+     */
+    private int lateInARow;
 
     /** What became of the last try at each address, for people. */
     private final SortedMap<String, String> outcomes = new TreeMap<>();
@@ -118,6 +124,7 @@ final class LeaderSearch {
         }
         silentSinceMs.remove(address);
         lateGreetings.remove(address);
+        lateInARow = 0;
         boolean isNews = standing == Standing.WAITING;
         if (!greeted.leads()) {
             follow(greeted.leaderAddress(), isNews);
@@ -169,8 +176,7 @@ final class LeaderSearch {
         if (leaderAddress.isEmpty() || leaderAddress.equals(address)) {
             dialNextOrPause();
         } else {
-            int late = Math.min(MORE_TIME, lateGreetings.getOrDefault(leaderAddress, 0));
-            dialOrPause(leaderAddress, shared.settings.requestTimeoutMs() << late);
+            dialOrPause(leaderAddress, lateGreetings.getOrDefault(leaderAddress, 0));
         }
     }
 
@@ -253,6 +259,7 @@ final class LeaderSearch {
             outcomes.put(address, NO_ANSWER);
             silentSinceMs.put(address, shared.nowMs);
             lateGreetings.merge(address, 1, Integer::sum);
+            lateInARow++;
             moveTo("", "no greeting from " + address);
             return true;
         }
@@ -272,7 +279,7 @@ final class LeaderSearch {
             dueMs = Long.MAX_VALUE;
             return;
         }
-        dialOrPause(nextAddress(), shared.settings.requestTimeoutMs());
+        dialOrPause(nextAddress(), lateRounds());
     }
 
     private String nextAddress() {
@@ -291,24 +298,28 @@ final class LeaderSearch {
             dueMs = Long.MAX_VALUE;
             return;
         }
-        dial(nextAddress(), shared.settings.requestTimeoutMs());
+        dial(nextAddress(), lateRounds());
+    }
+
+    private int lateRounds() {
+        return lateInARow / addresses.size();
     }
 
     /** A round is as many dials as there are addresses, and one more for a hint. */
-    private void dialOrPause(String target, long limitMs) {
+    private void dialOrPause(String target, int timesLate) {
         if (dialsInRound <= addresses.size()) {
-            dial(target, limitMs);
+            dial(target, timesLate);
             return;
         }
         pause();
     }
 
-    private void dial(String target, long limitMs) {
+    private void dial(String target, int timesLate) {
         connection++;
         dialsInRound++;
         address = target;
         standing = Standing.DIALING;
-        dueMs = shared.nowMs + limitMs;
+        dueMs = shared.nowMs + (shared.settings.requestTimeoutMs() << Math.min(MORE_TIME, timesLate));
         shared.actions.add(new AgentAction.Dial(connection, target));
     }
 

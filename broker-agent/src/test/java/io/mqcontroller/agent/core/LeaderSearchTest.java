@@ -7,6 +7,8 @@ import io.mqcontroller.agent.core.ControllerAnswer.Reason;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests finding the leader of the controllers, and leaving a controller that does not lead. */
 class LeaderSearchTest {
@@ -59,6 +61,36 @@ class LeaderSearchTest {
         leaderIsGivenUpAfter(4_000);
         anotherNamesTheLeader();
         assertFalse(agent.did(AgentAction.Dial.class), "it counts as silent now");
+    }
+
+    /** The broker's own machine is overworked, or far away, and a TLS handshake takes longer than a request may. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_500, 3_500})
+    void leaderIsFoundWhenAllGreetLate(long greetingMs) {
+        agent.start(identity(1));
+        AgentAction.Dial dial = agent.last(AgentAction.Dial.class);
+        long waitedMs = 0;
+        for (long ms = 0; ms < 20_000 && agent.core.status().controller().isEmpty(); ms += 50) {
+            agent.pass(50);
+            waitedMs += 50;
+            if (waitedMs == greetingMs && !agent.did(AgentAction.Dial.class)) {
+                agent.on(
+                        new AgentEvent.Greeted(dial.connection(), dial.address().equals(LEADER), LEADER));
+            }
+            if (agent.did(AgentAction.Dial.class)) {
+                dial = agent.last(AgentAction.Dial.class);
+                waitedMs = 0;
+            }
+        }
+        assertEquals(LEADER, agent.core.status().controller());
+    }
+
+    @Test
+    void frozenControllerCostsASecondAgainOnceAnotherHasGreeted() {
+        agent.start(identity(1)).pass(60_000).greetedByLeader();
+        agent.on(new AgentEvent.ConnectionLost(agent.connection, "reset"));
+        agent.pass(1_000);
+        assertTrue(agent.did(AgentAction.HangUp.class));
     }
 
     private void leaderIsGivenUpAfter(long ms) {

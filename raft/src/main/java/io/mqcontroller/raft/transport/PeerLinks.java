@@ -79,7 +79,7 @@ final class PeerLinks implements AutoCloseable {
                 .filter(peer -> !members.containsKey(peer))
                 .toList()
                 .forEach(peer -> {
-                    LOG.info("event=peer_link_closed peer={} cause=\"it is no member any more\"", peer);
+                    LOG.info("event=peer_link_closed peer={} cause=\"the configuration here does not name it\"", peer);
                     closeIf(named.remove(peer));
                 });
     }

@@ -189,8 +189,9 @@ final class ControllerDaemon implements AutoCloseable {
         // Before Raft reads its log: probes are answered meanwhile, and the first election does not wait for the ports.
         List<HealthCheck> alive = Health.live(loops, loop::isRunning);
         AtomicBoolean drained = new AtomicBoolean();
-        List<HealthCheck> ready = new ArrayList<>(Health.ready(
-                alive, status, new NodeMembership(node, status)::state, () -> stopping, drained::get, config.store()));
+        NodeMembership membership = new NodeMembership(node, status);
+        List<HealthCheck> ready = new ArrayList<>(
+                Health.ready(alive, status, membership::state, () -> stopping, drained::get, config.store()));
         ready.addAll(security.checks());
         ProblemReporter problems = new ProblemReporter(loop::view, live::expectsOneReplica, System::currentTimeMillis);
         new GroupProblemMetrics(metrics, loop::view, problems);
@@ -200,7 +201,7 @@ final class ControllerDaemon implements AutoCloseable {
         stops.add(leader::close);
         NodeInspector inspector = new DaemonInspector(
                 ready, drained, config.store(), loop, live, diagnostics(), problems, leader, agents, blockingCalls);
-        rpc = Optional.of(openRpcPort(loop, node, status, transport, members, inspector, actions, security));
+        rpc = Optional.of(openRpcPort(loop, membership, transport, members, inspector, actions, security));
         security.watch(loops, status, loop::brokersWait);
         http = HttpPort.open(
                 config,
@@ -216,8 +217,7 @@ final class ControllerDaemon implements AutoCloseable {
     /** Opens the port on which peers, brokers, agents and tools are served, each in its protocol. */
     private RpcServer openRpcPort(
             ControllerLoop loop,
-            RaftNode node,
-            Supplier<RaftStatus> status,
+            NodeMembership membership,
             NettyTransport transport,
             ControllerMembers members,
             NodeInspector inspector,
@@ -239,7 +239,7 @@ final class ControllerDaemon implements AutoCloseable {
         AgentProtocol forAgents = new AgentProtocol(
                 loop.service(),
                 members,
-                new NodeMembership(node, status),
+                membership,
                 inspector,
                 actions,
                 connectionIds,

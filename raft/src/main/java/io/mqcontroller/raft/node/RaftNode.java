@@ -204,17 +204,14 @@ public final class RaftNode implements AutoCloseable {
      */
     public CompletableFuture<MembershipResult> addLearner(NodeId id, String address) {
         if (!isStarted()) {
-            return CompletableFuture.completedFuture(
-                    new MembershipResult.NotDone(MembershipRejection.NOT_LEADER, Optional.empty()));
+            return notDone(MembershipRejection.NOT_LEADER, Optional.empty());
         }
         RaftStatus now = status();
         if (now.role() != RoleName.LEADER) {
-            return CompletableFuture.completedFuture(
-                    new MembershipResult.NotDone(MembershipRejection.NOT_LEADER, now.leader()));
+            return notDone(MembershipRejection.NOT_LEADER, now.leader());
         } else if (now.configuration().isMember(id)) {
             // The member is not asked, for that would end the connection that is there.
-            return CompletableFuture.completedFuture(
-                    new MembershipResult.NotDone(MembershipRejection.ALREADY_MEMBER, now.leader()));
+            return notDone(MembershipRejection.ALREADY_MEMBER, now.leader());
         }
         CompletableFuture<MembershipResult> result = new CompletableFuture<>();
         transport.incarnationOf(id, address).whenComplete((incarnation, failed) -> {
@@ -230,6 +227,10 @@ public final class RaftNode implements AutoCloseable {
             }
         });
         return result;
+    }
+
+    private static CompletableFuture<MembershipResult> notDone(MembershipRejection why, Optional<NodeId> leader) {
+        return CompletableFuture.completedFuture(new MembershipResult.NotDone(why, leader));
     }
 
     /**

@@ -116,7 +116,8 @@ final class AgentBrokerController extends BrokerController {
                         agent.lookSoon();
                     }
                 },
-                master -> new ReplicaLog(getBrokerOuterAPI().getRemotingClient(), master, REPLICA_LOG_TIMEOUT_MS));
+                master -> new ReplicaLog(getBrokerOuterAPI().getRemotingClient(), master, REPLICA_LOG_TIMEOUT_MS),
+                () -> Staleness.isMember(agent.status()));
         StoreInternals.replaceReplication(getMessageStore(), replication);
         SkippedMessageDispatcher.addTo(StoreInternals.innermost(getMessageStore()));
         return true;

@@ -1,10 +1,14 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.SlaveLogPreparation;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.common.utils.NetworkUtil;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -15,18 +19,27 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 
 /**
- * RocketMQ's client that copies the master's log, made to begin at once, and to survive a full disk. The log is mapped
- * into memory: touching a page for which there is no room throws an error that is no exception, and RocketMQ's thread
- * would end by it, without closing its connection, and never be started again.
+ * RocketMQ's client that copies the master's log, made to begin at once, to confirm no torn message, and to survive a full disk.
+ * The log is mapped into memory: touching a page for which there is no room throws an error that is no exception, and
+ * RocketMQ's thread would end by it, without closing its connection, and never be started again.
  */
 class AgentHaClient extends AutoSwitchHAClient {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    /** Time for a master to notice that its disk has failed. From then on it takes nobody out of the SyncStateSet. */
+    private static final long STAYS_CONNECTED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long LOOK_MS = 100;
 
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
     private final StoreReserve reserve;
+    private final BooleanSupplier inSyncStateSet;
     private HaHandshake handshake;
+    /** Empty before the handshake of a connection is over. */
+    private Optional<CopyCheck> copied = Optional.empty();
+
     private long connectedNanos;
 
     AgentHaClient(
@@ -34,12 +47,14 @@ class AgentHaClient extends AutoSwitchHAClient {
             DefaultMessageStore store,
             EpochFile epochs,
             Long brokerId,
-            SlaveLogPreparation preparation)
+            SlaveLogPreparation preparation,
+            BooleanSupplier inSyncStateSet)
             throws IOException {
         super(service, store, epochs, brokerId);
         this.store = store;
         this.epochs = epochs;
         this.preparation = preparation;
+        this.inSyncStateSet = inSyncStateSet;
         reserve = new StoreReserve(store);
     }
 
@@ -65,6 +80,37 @@ class AgentHaClient extends AutoSwitchHAClient {
                 HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
         });
+        StoreInternals.beforeEachWrite(this, () -> copied.map(this::mayConfirm).orElse(true));
+    }
+
+    /**
+     * Cuts off a torn message that has just come. Confirmed, it would be acknowledged; and were this slave elected, its next start would
+     * cut off all that followed. A master that stays goes on without this slave, which then copies the log as it is.
+     */
+    private boolean mayConfirm(CopyCheck check) {
+        if (!inSyncStateSet.getAsBoolean()) {
+            check.skip();
+            return true;
+        }
+        OptionalLong torn = check.firstTorn();
+        if (torn.isPresent()) {
+            LOG.warn(
+                    "agent: the message at {} that came from {} can't be read, and is not taken; has a disk failed, there or here?",
+                    torn.getAsLong(),
+                    getMasterAddress());
+            StoreTruncation.cut(store, torn.getAsLong());
+            stayConnected();
+        }
+        return torn.isEmpty();
+    }
+
+    private void stayConnected() {
+        long beganNanos = System.nanoTime();
+        while (!isStopped()
+                && inSyncStateSet.getAsBoolean()
+                && System.nanoTime() - beganNanos < STAYS_CONNECTED_NANOS) {
+            waitForRunning(LOOK_MS);
+        }
     }
 
     /** RocketMQ ends a silent connection only after its handshake. What is thrown ends this one. */
@@ -94,9 +140,11 @@ class AgentHaClient extends AutoSwitchHAClient {
         super.changeCurrentState(state);
         if (state == HAConnectionState.HANDSHAKE) {
             connectedNanos = System.nanoTime();
+            copied = Optional.empty();
         } else if (state == HAConnectionState.TRANSFER) {
             // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
             epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
+            copied = Optional.of(new CopyCheck(store));
             StoreInternals.forgetReceivedEpoch(this);
             StoreInternals.makeReportDue(this);
         }

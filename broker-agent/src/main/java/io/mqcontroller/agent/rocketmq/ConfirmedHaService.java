@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -33,14 +34,17 @@ final class ConfirmedHaService extends AutoSwitchHAService {
     private final Runnable progressed;
     private volatile Set<Long> members = Set.of();
     private final Function<String, MasterLog> replicaLogs;
+    private final BooleanSupplier inSyncStateSet;
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
 
     /**
      * @param progressed called when a slave has caught up or has gone; must not block
      * @param replicaLogs the log of the replica with this address
+     * @param inSyncStateSet whether this broker is, as far as it knows; must not block
      */
-    ConfirmedHaService(Runnable progressed, Function<String, MasterLog> replicaLogs) {
+    ConfirmedHaService(Runnable progressed, Function<String, MasterLog> replicaLogs, BooleanSupplier inSyncStateSet) {
+        this.inSyncStateSet = inSyncStateSet;
         this.progressed = progressed;
         this.replicaLogs = replicaLogs;
     }
@@ -108,7 +112,9 @@ final class ConfirmedHaService extends AutoSwitchHAService {
         if (getHAClient() == null) {
             try {
                 StoreInternals.replaceClient(
-                        this, new AgentHaClient(this, getDefaultMessageStore(), epochs, slaveId, preparation));
+                        this,
+                        new AgentHaClient(
+                                this, getDefaultMessageStore(), epochs, slaveId, preparation, inSyncStateSet));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -24,7 +24,8 @@ record Staleness(Supplier<AgentStatus> status, RocketMqBrokerReplica replica) {
         return replica.leading() != null && now.master() == 0 && !isMember(now);
     }
 
-    private static boolean isMember(AgentStatus status) {
+    /** Of the SyncStateSet, as far as the agent knows. */
+    static boolean isMember(AgentStatus status) {
         return status.confirmed() != null && status.confirmed().members().contains(status.brokerId());
     }
 }

@@ -1,13 +1,16 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
@@ -27,6 +30,7 @@ import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.io.AbstractHAReader;
+import org.apache.rocketmq.store.ha.io.HAWriter;
 import org.apache.rocketmq.store.plugin.AbstractPluginMessageStore;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -74,6 +78,17 @@ final class StoreInternals {
     static void afterEachRead(AgentHaClient client, Consumer<ByteBuffer> look) {
         ByteBuffer read = (ByteBuffer) get(AutoSwitchHAClient.class, client, "byteBufferRead");
         ((AbstractHAReader) get(AutoSwitchHAClient.class, client, "haReader")).registerHook(bytes -> look.accept(read));
+    }
+
+    /** Asks before the client tells its master anything; false ends the connection. Anew after each {@code init}. */
+    static void beforeEachWrite(AgentHaClient client, BooleanSupplier allowed) {
+        HAWriter writer = (HAWriter) get(AutoSwitchHAClient.class, client, "haWriter");
+        set(AutoSwitchHAClient.class, client, "haWriter", new HAWriter() {
+            @Override
+            public boolean write(SocketChannel channel, ByteBuffer frame) throws IOException {
+                return allowed.getAsBoolean() && writer.write(channel, frame);
+            }
+        });
     }
 
     /** Has the client record the next epoch that it is told, even if an earlier connection told the same: the log may be another. */

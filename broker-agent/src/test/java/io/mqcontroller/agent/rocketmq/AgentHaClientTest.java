@@ -29,7 +29,7 @@ class AgentHaClientTest {
         private final CountDownLatch attempts;
 
         Client(DefaultMessageStore store, CountDownLatch attempts) throws IOException {
-            super(new Service(store), store, null, 2L, null);
+            super(new Service(store), store, null, 2L, null, () -> true);
             this.attempts = attempts;
         }
 

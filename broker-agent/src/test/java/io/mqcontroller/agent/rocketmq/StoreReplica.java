@@ -33,6 +33,7 @@ import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -50,6 +51,7 @@ final class StoreReplica implements AutoCloseable {
     private DefaultMessageStore store;
     private ConfirmedHaService replication;
     private volatile boolean silent;
+    private volatile boolean inSyncStateSet = true;
 
     /** @param others replicas by the address that {@link #follow} gives, this one among them */
     StoreReplica(Path folder, long id, Map<String, StoreReplica> others) {
@@ -111,7 +113,7 @@ final class StoreReplica implements AutoCloseable {
                     new ConcurrentHashMap<>());
         }
         replication =
-                new ConfirmedHaService(() -> {}, address -> others.get(address).log());
+                new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
         StoreInternals.replaceReplication(store, replication);
         SkippedMessageDispatcher.addTo(store);
         assertTrue(store.load());
@@ -222,6 +224,18 @@ final class StoreReplica implements AutoCloseable {
                         LongStream.range(0, store.getMaxOffsetInQueue("t", 0))
                                 .mapToObj(index -> store.getCommitLogOffsetInQueue("t", 0, index))
                                 .toList()));
+    }
+
+    /** What the controllers say of it as a slave. */
+    void beInSyncStateSet(boolean member) {
+        inSyncStateSet = member;
+    }
+
+    /** As if the disk had taken nothing from there on, within the last file. */
+    void zeroFrom(long offset) {
+        SelectMappedBufferResult rest = store.getCommitLog().getData(offset);
+        rest.getByteBuffer().put(new byte[rest.getSize()]);
+        rest.release();
     }
 
     /** Replicates on, but answers no questions. */

@@ -71,7 +71,7 @@ public final class LogTail {
         return OptionalLong.empty();
     }
 
-    private static long sizeAt(CommitLog log, long offset, boolean checksBody) {
+    static long sizeAt(CommitLog log, long offset, boolean checksBody) {
         SelectMappedBufferResult part = log.getData(offset);
         if (part == null) {
             return Reader.UNREADABLE;

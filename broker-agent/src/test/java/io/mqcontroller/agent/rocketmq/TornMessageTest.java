@@ -1,0 +1,92 @@
+package io.mqcontroller.agent.rocketmq;
+
+import static io.mqcontroller.agent.rocketmq.StoreReplica.within;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A master whose disk has failed goes on for a moment, and sends zeros for what it could not write. */
+@Tag("stores")
+class TornMessageTest extends StoreScenario {
+    private StoreReplica master;
+    private StoreReplica slave;
+
+    @BeforeEach
+    void copyTheFirstMessages() throws Exception {
+        master = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        slave = new StoreReplica(folder.resolve("2"), 2, replicas).open();
+        master.lead(1, Set.of(1L));
+        master.write("b".repeat(10_000), 8);
+        slave.follow(master, 1);
+        slave.awaitAllOf(master);
+        slave.disconnect();
+    }
+
+    /** A start cuts the log at the first message that it can't read, and all behind it. */
+    @ParameterizedTest(name = "{0} bytes were written")
+    @ValueSource(ints = {0, 500})
+    void aSlaveThatIsElectedKeepsWhatItWritesOverARestart(int writtenBytes) throws Exception {
+        long torn = writeTorn(writtenBytes);
+        slave.follow(master, 1);
+        within("the slave has copied").until(() -> slave.ranges().end() >= torn);
+        boolean confirmed = master.replication().getConnectionList().stream()
+                .anyMatch(connection -> connection.getSlaveAckOffset() > torn);
+
+        slave.lead(2, Set.of(2L));
+        slave.write("acknowledged", 3);
+        long end = slave.ranges().end();
+        slave.restart(false);
+
+        assertEquals(end, slave.ranges().end());
+        assertFalse(confirmed, "the old master could acknowledge it");
+        slave.lead(3, Set.of(2L));
+        slave.awaitAllReadable();
+    }
+
+    /** Else its master, which has stayed, would be alone for good. */
+    @Test
+    void aSlaveThatHasLeftTheSyncStateSetCopiesItAllTheSame() throws Exception {
+        long torn = writeTorn(500);
+        slave.follow(master, 1);
+        within("the slave has copied").until(() -> slave.ranges().end() >= torn);
+
+        slave.beInSyncStateSet(false);
+
+        slave.awaitAllOf(master);
+        slave.assertSameAs(master);
+    }
+
+    @Test
+    void aSlaveThatHasJoinedTheSyncStateSetLooksAgain() throws Exception {
+        slave.beInSyncStateSet(false);
+        master.write("before", 3);
+        slave.follow(master, 1);
+        slave.awaitAllOf(master);
+        slave.beInSyncStateSet(true);
+        master.write("after", 3);
+        slave.awaitAllOf(master);
+        long torn = master.ranges().end();
+
+        assertTrue(master.store().appendToCommitLog(torn, new byte[100], 0, 100));
+
+        within("the slave has hung up, and has cut it off")
+                .until(() -> master.replication().getConnectionList().isEmpty()
+                        && slave.ranges().end() == torn);
+    }
+
+    /** A whole message, a torn one, and zeros in the place of a third; in one batch. */
+    private long writeTorn(int writtenBytes) {
+        master.write("whole", 1);
+        long torn = master.ranges().end();
+        master.write("t".repeat(1_000), 2);
+        master.zeroFrom(torn + writtenBytes);
+        return torn;
+    }
+}

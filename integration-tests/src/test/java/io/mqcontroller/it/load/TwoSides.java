@@ -45,7 +45,7 @@ public final class TwoSides implements AutoCloseable {
         watch = new GroupWatch(cluster.controllers(), cluster.groupName());
     }
 
-    /** Makes a topic on every broker and starts to send to each; returns when the master acknowledges. */
+    /** Makes a topic on every broker and starts to send to each; returns when the group acknowledges. */
     public static TwoSides watch(TestCluster cluster) {
         return watch(cluster, RATE_PER_S, 0);
     }
@@ -53,7 +53,7 @@ public final class TwoSides implements AutoCloseable {
     /** The same with so many sends a second to each broker, some of which are larger by so many bytes. */
     public static TwoSides watch(TestCluster cluster, int ratePerS, int largeBytes) {
         TwoSides sides = new TwoSides(cluster, "sides" + TOPICS.incrementAndGet(), ratePerS, largeBytes);
-        sides.awaitMore(cluster.master(), 50);
+        sides.awaitMore(50);
         return sides;
     }
 

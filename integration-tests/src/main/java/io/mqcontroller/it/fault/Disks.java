@@ -19,6 +19,11 @@ public final class Disks implements AutoCloseable {
     /** What the processes of this machine had not synced is lost, and so are they. */
     public void cutPower(Path store, List<ProcessHandle> processes) {
         diskAt(store).cutPower();
+        kill(processes);
+    }
+
+    /** Returns when they have no files open any more. */
+    public static void kill(List<ProcessHandle> processes) {
         processes.forEach(ProcessHandle::destroyForcibly);
         processes.forEach(process -> process.onExit().join());
     }

@@ -4,6 +4,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.BitFlip;
+import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.raft.process.Strace;
@@ -139,6 +140,7 @@ enum IncidentKind {
     SLAVE_FROZEN(Lane.BROKERS, (cluster, incident) -> {
         return happens(Fault.FROZEN, cluster.slave(incident.group()));
     }),
+    /** In one half only its disk is, and it runs on until that is mended: what it writes into mapped memory is skipped. */
     MASTER_WITHOUT_POWER(Lane.BROKERS, (cluster, incident) -> {
         Broker master = cluster.master(incident.group());
         if (master.kind() == BrokerKind.UNMODIFIED) {
@@ -147,8 +149,11 @@ enum IncidentKind {
         if (cluster.dependsOnPowerOfMaster(incident.group())) {
             throw new IllegalStateException("it is alone in its SyncStateSet, and acknowledges before it syncs");
         }
-        cluster.disks().cutPower(master.store(), master.processes());
+        List<ProcessHandle> processes = master.processes();
+        boolean runsOn = incident.beginMs() % 2 == 1;
+        cluster.disks().cutPower(master.store(), runsOn ? List.of() : processes);
         return () -> {
+            Disks.kill(processes);
             cluster.disks().restorePower(master.store());
             master.start();
         };

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,25 @@ class CutLogTest extends StoreScenario {
         old.follow(third, 4);
         old.awaitAllOf(third);
         old.assertSameAs(third);
+    }
+
+    /** An empty batch names it, which the simulation relies on. */
+    @Test
+    void aSlaveThatIsConnectedHearsOfAnEpochThatIsOverBeforeItsFirstBatch() {
+        old.follow(next, 2);
+        old.awaitAllOf(next);
+        MessageStoreConfig config = next.store().getMessageStoreConfig();
+        config.setMaxHaTransferByteInSecond(0);
+        config.setHaFlowControlEnable(true);
+        next.leadOn(3);
+        next.write("short", 1);
+        next.leadOn(4);
+        next.write("late", 1);
+
+        config.setHaFlowControlEnable(false);
+
+        old.awaitAllOf(next);
+        assertEquals(next.epochsWithMessages(), old.epochsWithMessages());
     }
 
     private void assertSameAfterARestart() throws Exception {

@@ -72,6 +72,11 @@ class AgentSimulationTest {
     }
 
     @Test
+    void aSlaveThatLagsOverAShortEpochHearsOfIt() {
+        Simulation.of(6_307_893).run();
+    }
+
+    @Test
     void anHeirThatLosesPowerInTheHandOverIsNoAlarm() {
         staysSafeUnderFrequentSwitchOvers(6_100_283);
     }

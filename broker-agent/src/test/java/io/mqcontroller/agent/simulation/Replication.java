@@ -36,6 +36,8 @@ final class Replication {
         int acked = -1;
         int sent = -1;
         boolean open = true;
+        /** The epoch in which the connection began, or that it has named last. */
+        EpochHistory.Start reached;
         /** Of old releases: the epoch that is sent from now on, whatever the master's is. */
         EpochHistory.Start lastEpoch;
 
@@ -89,6 +91,9 @@ final class Replication {
             if (session.link == link && session.open) {
                 session.acked = Math.max(session.acked, acked);
                 session.sent = Math.max(session.sent, acked == 0 ? log.begin() : acked);
+                if (session.reached == null) {
+                    session.reached = log.epochOf(session.sent);
+                }
                 if (broker.isMaster()) {
                     sendNew(session);
                     broker.onSlaveProgress();
@@ -128,7 +133,13 @@ final class Replication {
         // without an agent, which asks so late that a heartbeat has named the first epoch.
         int until = from + batch.size();
         boolean namesNext = session.slave.hasAgent() && until < log.size();
-        EpochHistory.Start epoch = epochTold(session, namesNext ? log.epochOf(until) : writtenUnder);
+        EpochHistory.Start named = namesNext ? log.epochOf(until) : writtenUnder;
+        if (!named.equals(writtenUnder) && session.reached != null && !session.reached.equals(writtenUnder)) {
+            // A connection goes on by one epoch a batch, be that empty.
+            send(session, List.of());
+        }
+        session.reached = named;
+        EpochHistory.Start epoch = epochTold(session, named);
         // Without an agent that is as it is, and nothing is promised to a slave that has no agent either.
         int mistakenFor = broker.hasAgent() ? epoch.epoch() : writtenUnder.epoch();
         session.sent = until;

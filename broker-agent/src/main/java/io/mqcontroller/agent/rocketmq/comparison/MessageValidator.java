@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.rocketmq.log.MessageHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -11,10 +12,6 @@ import org.apache.rocketmq.common.message.MessageDecoder;
  * damage elsewhere is found only if it makes the message unreadable, or puts it in the wrong place.
  */
 final class MessageValidator {
-    /** Position in a message of the field that holds its own offset in the log. */
-    private static final int OFFSET_POSITION = 28;
-
-    private static final int HEADER_BYTES = OFFSET_POSITION + Long.BYTES;
     private static final int WINDOW_BYTES = 64 << 10;
 
     private final LogCopy log;
@@ -40,26 +37,22 @@ final class MessageValidator {
         CRC32C layout = new CRC32C();
         long offset = beginBefore(range.from());
         while (offset < range.to()) {
-            byte[] header = log.read(offset, HEADER_BYTES);
-            if (header.length < 2 * Integer.BYTES) {
-                return Check.DAMAGED;
-            }
-            if (magicOf(header) == MessageDecoder.BLANK_MAGIC_CODE) {
+            MessageHeader header = new MessageHeader(ByteBuffer.wrap(log.read(offset, MessageHeader.BYTES)));
+            if (header.isRestOfFile()) {
                 offset = (offset / fileSize + 1) * fileSize;
                 continue;
             }
-            int size = ByteBuffer.wrap(header).getInt(0);
-            if (!isMessageAt(header, 0, offset) || !isWhole(offset, size)) {
+            if (!header.isMessageAt(offset) || !isWhole(offset, header.size())) {
                 return Check.DAMAGED;
             }
             layout.update(ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
-            offset += size;
+            offset += header.size();
         }
         return new Check(true, layout.getValue());
     }
 
     private boolean isWhole(long offset, int size) throws IOException, InterruptedException {
-        if (size < HEADER_BYTES || offset % fileSize + size > fileSize) {
+        if (size < MessageHeader.BYTES || offset % fileSize + size > fileSize) {
             return false;
         }
         byte[] bytes = log.read(offset, size);
@@ -73,28 +66,15 @@ final class MessageValidator {
         long windowEnd = offset + 1;
         while (windowEnd > file) {
             long window = Math.max(file, windowEnd - WINDOW_BYTES);
-            byte[] bytes = log.read(window, (int) (windowEnd - window) + HEADER_BYTES);
-            for (int at = (int) Math.min(windowEnd - window, bytes.length - HEADER_BYTES + 1) - 1; at >= 0; at--) {
-                if (isMessageAt(bytes, at, window + at)) {
+            byte[] bytes = log.read(window, (int) (windowEnd - window) + MessageHeader.BYTES);
+            int last = (int) Math.min(windowEnd - window - 1, bytes.length - MessageHeader.BYTES);
+            for (int at = last; at >= 0; at--) {
+                if (new MessageHeader(ByteBuffer.wrap(bytes, at, MessageHeader.BYTES)).isMessageAt(window + at)) {
                     return window + at;
                 }
             }
             windowEnd = window;
         }
         return file;
-    }
-
-    private static boolean isMessageAt(byte[] bytes, int at, long offset) {
-        if (bytes.length < at + HEADER_BYTES) {
-            return false;
-        }
-        ByteBuffer header = ByteBuffer.wrap(bytes, at, HEADER_BYTES).slice();
-        int magic = header.getInt(MessageDecoder.MESSAGE_MAGIC_CODE_POSITION);
-        return (magic == MessageDecoder.MESSAGE_MAGIC_CODE || magic == MessageDecoder.MESSAGE_MAGIC_CODE_V2)
-                && header.getLong(OFFSET_POSITION) == offset;
-    }
-
-    private static int magicOf(byte[] header) {
-        return ByteBuffer.wrap(header).getInt(MessageDecoder.MESSAGE_MAGIC_CODE_POSITION);
     }
 }

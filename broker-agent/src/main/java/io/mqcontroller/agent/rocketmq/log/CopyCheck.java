@@ -2,7 +2,6 @@ package io.mqcontroller.agent.rocketmq.log;
 
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
-import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
@@ -10,11 +9,6 @@ import org.apache.rocketmq.store.DefaultMessageStore;
  * failed goes on for a moment, and sends zeros for what it could not write.
  */
 public final class CopyCheck {
-    /** Size, magic code and more, up to the message's own offset in the log. */
-    private static final int HEADER_BYTES = 36;
-
-    private static final int OFFSET_POSITION = 28;
-
     private final DefaultMessageStore store;
     private final LogRanges log;
     private long next;
@@ -42,19 +36,19 @@ public final class CopyCheck {
     public OptionalLong firstTorn() {
         long end = log.end();
         next = Math.max(next, log.begin());
-        while (end - next >= Long.BYTES) {
-            ByteBuffer header = ByteBuffer.wrap(log.read(next, HEADER_BYTES));
+        while (end - next >= MessageHeader.MIN_BYTES) {
+            MessageHeader header = new MessageHeader(ByteBuffer.wrap(log.read(next, MessageHeader.BYTES)));
             if (!mayBeginMessage(header)) {
                 if (messageBeginsAtNext) {
                     return OptionalLong.of(next);
                 }
                 skip();
-            } else if (next + header.getInt(0) > end) {
+            } else if (next + header.size() > end) {
                 break;
             } else if (!isReadable()) {
                 return OptionalLong.of(next);
             } else {
-                next += header.getInt(0);
+                next += header.size();
                 messageBeginsAtNext = true;
             }
         }
@@ -67,16 +61,12 @@ public final class CopyCheck {
     }
 
     /** The empty rest of a file is copied like a message. */
-    private boolean mayBeginMessage(ByteBuffer header) {
-        int size = header.getInt(0);
+    private boolean mayBeginMessage(MessageHeader header) {
         long room = log.fileSize() - next % log.fileSize();
-        return switch (header.getInt(MessageDecoder.MESSAGE_MAGIC_CODE_POSITION)) {
-            case MessageDecoder.BLANK_MAGIC_CODE -> size == room;
-            case MessageDecoder.MESSAGE_MAGIC_CODE, MessageDecoder.MESSAGE_MAGIC_CODE_V2 ->
-                size >= HEADER_BYTES
-                        && size <= room
-                        && (header.limit() < HEADER_BYTES || header.getLong(OFFSET_POSITION) == next);
-            default -> false;
-        };
+        if (header.isRestOfFile()) {
+            return header.size() == room;
+        }
+        boolean message = header.isComplete() ? header.isMessageAt(next) : header.isMessage();
+        return message && header.size() >= MessageHeader.BYTES && header.size() <= room;
     }
 }

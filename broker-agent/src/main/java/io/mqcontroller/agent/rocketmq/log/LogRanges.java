@@ -4,14 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
-import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 
 /** Reads ranges of a broker's own commit log, byte by byte as they are stored. */
 public final class LogRanges implements OwnLog {
-    private static final int HEADER_BYTES = 8;
-
     private final DefaultMessageStore store;
 
     public LogRanges(DefaultMessageStore store) {
@@ -99,7 +96,9 @@ public final class LogRanges implements OwnLog {
     @Override
     public byte[] messageAt(long offset) {
         long size = sizeAt(offset);
-        return size == LogTail.Reader.UNREADABLE ? new byte[0] : read(offset, (int) Math.max(size, HEADER_BYTES));
+        return size == LogTail.Reader.UNREADABLE
+                ? new byte[0]
+                : read(offset, (int) Math.max(size, MessageHeader.MIN_BYTES));
     }
 
     @Override
@@ -109,17 +108,13 @@ public final class LogRanges implements OwnLog {
             return LogTail.Reader.UNREADABLE;
         }
         try {
-            if (part.getSize() < HEADER_BYTES) {
-                return LogTail.Reader.UNREADABLE;
-            }
-            int size = part.getByteBuffer().getInt(0);
-            int magic = part.getByteBuffer().getInt(MessageDecoder.MESSAGE_MAGIC_CODE_POSITION);
-            if (magic == MessageDecoder.BLANK_MAGIC_CODE) {
+            MessageHeader header = new MessageHeader(part.getByteBuffer());
+            if (header.isRestOfFile()) {
                 return LogTail.Reader.END_OF_FILE;
             }
-            boolean message =
-                    magic == MessageDecoder.MESSAGE_MAGIC_CODE || magic == MessageDecoder.MESSAGE_MAGIC_CODE_V2;
-            return message && size > HEADER_BYTES && size <= part.getSize() ? size : LogTail.Reader.UNREADABLE;
+            boolean whole =
+                    header.isMessage() && header.size() > MessageHeader.MIN_BYTES && header.size() <= part.getSize();
+            return whole ? header.size() : LogTail.Reader.UNREADABLE;
         } finally {
             part.release();
         }

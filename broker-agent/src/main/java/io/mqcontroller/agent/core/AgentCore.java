@@ -250,7 +250,7 @@ public final class AgentCore {
         } else if (answer instanceof ControllerAnswer.BrokerIdTaken) {
             registration.onTaken();
         } else if (answer instanceof ControllerAnswer.Members members) {
-            search.learn(members.addresses());
+            search.onMembers(members.addresses());
         } else {
             throw new AssertionError("unhandled " + answer);
         }

@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.core;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds the leader of the controllers, and keeps the agent's only connection to it. A controller that does not lead
@@ -31,7 +31,12 @@ final class LeaderSearch {
     private static final long NO_CONNECTION = 0;
 
     private final SharedState shared;
+    private List<String> configured = List.of();
+    /** As the leader has named them last: all of the configured ones may have been replaced. */
+    private List<String> members = List.of();
+    /** Both. */
     private List<String> addresses = List.of();
+
     private int next;
     private String address = "";
     private long connection;
@@ -77,19 +82,35 @@ final class LeaderSearch {
     }
 
     void start(List<String> resolved) {
-        addresses = List.copyOf(resolved);
+        know(resolved, members);
         dueMs = shared.nowMs;
     }
 
-    /** Takes the addresses of the controllers. If there are none, the last good list is kept. */
+    /** Takes the addresses of the configuration. If there are none, the last good list is kept. */
     void onAddresses(List<String> resolved) {
         if (resolved.isEmpty()) {
             return;
         }
-        addresses = List.copyOf(resolved);
+        know(resolved, members);
         if (standing == Standing.NONE) {
             dueMs = Math.min(dueMs, shared.nowMs);
         }
+    }
+
+    /** Takes the addresses that the leader has told, beside those of the configuration. */
+    void onMembers(List<String> told) {
+        know(configured, told.stream().filter(member -> !member.isEmpty()).toList());
+    }
+
+    private void know(List<String> newConfigured, List<String> newMembers) {
+        configured = newConfigured;
+        members = newMembers;
+        addresses =
+                Stream.concat(configured.stream(), members.stream()).distinct().toList();
+    }
+
+    List<String> members() {
+        return members;
     }
 
     boolean isWithLeader() {
@@ -321,12 +342,5 @@ final class LeaderSearch {
         standing = Standing.DIALING;
         dueMs = shared.nowMs + (shared.settings.requestTimeoutMs() << Math.min(MORE_TIME, timesLate));
         shared.actions.add(new AgentAction.Dial(connection, target));
-    }
-
-    /** Takes addresses that controllers have told, beside those of the configuration. */
-    void learn(List<String> told) {
-        List<String> all = new ArrayList<>(addresses);
-        told.stream().filter(a -> !a.isEmpty() && !all.contains(a)).forEach(all::add);
-        addresses = List.copyOf(all);
     }
 }

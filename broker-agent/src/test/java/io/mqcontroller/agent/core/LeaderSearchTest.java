@@ -4,8 +4,10 @@ import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.mqcontroller.agent.core.ControllerAnswer.Reason;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -273,14 +275,37 @@ class LeaderSearchTest {
     void addressesThatControllersTellAreDialedToo() {
         agent.registered(view(2, 5, 8, 2));
         agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members(List.of("n9:1", LEADER)));
-        StringBuilder dialed = new StringBuilder();
+        assertEquals(Set.of(LEADER, OTHER, "n9:1"), dialedWhileAllRefuse());
+    }
+
+    /** Those of the configuration may all have been replaced. */
+    @Test
+    void toldAddressesOutlastAResolutionOfTheConfiguredOnes() {
+        agent.registered(view(2, 5, 8, 2));
+        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members(List.of("n9:1")));
+        agent.on(new AgentEvent.ControllersResolved(List.of(OTHER)));
+        assertEquals(Set.of(OTHER, "n9:1"), dialedWhileAllRefuse());
+    }
+
+    @Test
+    void aToldAddressIsForgottenWhenItIsNoMemberAnyMore() {
+        agent.registered(view(2, 5, 8, 2));
+        agent.answer(ControllerRequest.GetCluster.class, new ControllerAnswer.Members(List.of("n9:1", LEADER)));
+        // Until the leader was asked again.
+        agent.pass(11_000);
+        assertEquals(Set.of(LEADER, OTHER), dialedWhileAllRefuse());
+    }
+
+    /** Ends the connection to the leader, and each that is tried in the round after it. */
+    private Set<String> dialedWhileAllRefuse() {
+        Set<String> dialed = new HashSet<>();
         agent.on(new AgentEvent.ConnectionLost(agent.connection, "reset"));
-        for (int i = 0; i < 3; i++) {
+        while (agent.did(AgentAction.Dial.class)) {
             AgentAction.Dial dial = agent.last(AgentAction.Dial.class);
-            dialed.append(dial.address()).append(' ');
+            dialed.add(dial.address());
             agent.on(new AgentEvent.ConnectionLost(dial.connection(), "refused"));
         }
-        assertTrue(dialed.toString().contains("n9:1"), dialed.toString());
+        return dialed;
     }
 
     @Test

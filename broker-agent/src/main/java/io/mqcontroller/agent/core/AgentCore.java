@@ -330,6 +330,11 @@ public final class AgentCore {
         return dueMs;
     }
 
+    /** The addresses of all controllers, as their leader has told them last; none before that. */
+    public List<String> members() {
+        return search.members();
+    }
+
     /** The current status of the agent. */
     public AgentStatus status() {
         return new AgentStatus(

@@ -24,6 +24,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The agent of one broker: the core with its threads and connections. Its thread takes events from the mailbox, one by
@@ -57,6 +58,7 @@ public final class BrokerAgent {
     private final Thread thread;
     private long revokedEpoch;
     private volatile AgentStatus status;
+    private volatile List<String> members = List.of();
     private volatile boolean ended;
 
     /**
@@ -157,9 +159,11 @@ public final class BrokerAgent {
         return peers.asked(question);
     }
 
-    /** The addresses of the controllers now. May wait for the name service. */
+    /** The addresses of the controllers now: the configured ones, then others that their leader has told. May wait for the name service. */
     public List<String> controllers() {
-        return controllers.now();
+        return Stream.concat(controllers.now().stream(), members.stream())
+                .distinct()
+                .toList();
     }
 
     /** The status of the agent; null before {@link #start}. Any thread. */
@@ -231,6 +235,7 @@ public final class BrokerAgent {
             action.executeWith(executor);
         }
         status = core.status();
+        members = core.members();
         executor.brokerId(status.brokerId());
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -51,7 +52,7 @@ class BrokerAgentTest {
         startAgent(controller.address());
         assertEquals(ExampleBroker.Outcome.REFUSED, broker.write("too early", AT_ONCE));
         awaitWritable();
-        assertEquals(new MasterRole(1, 1, new TreeSet<>(java.util.List.of(1L))), broker.role());
+        assertEquals(new MasterRole(1, 1, new TreeSet<>(List.of(1L))), broker.role());
         assertEquals("c#b#1", Files.readString(folder.resolve("brokerIdentity")));
         assertEquals(AgentState.MASTER, agent.status().state());
         awaitThat(() -> broker.rule() == AckRule.WEAKER);
@@ -86,6 +87,16 @@ class BrokerAgentTest {
             startAgent(follower.address());
             awaitWritable();
             assertEquals(1, follower.connectionsMade());
+        }
+    }
+
+    /** The companion gets them, and only the leader listens to it. */
+    @Test
+    void theControllersIncludeThoseThatTheConfigurationLacks() throws IOException {
+        try (FakeController follower = new FakeController()) {
+            follower.follow(controller.address());
+            startAgent(follower.address());
+            awaitThat(() -> agent.controllers().equals(List.of(follower.address(), controller.address())));
         }
     }
 

@@ -4,6 +4,7 @@ import io.mqcontroller.proto.controller.AckRule;
 import io.mqcontroller.proto.controller.ApplyBrokerIdReply;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClusterReply;
+import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.ElectMasterReply;
 import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupView;
@@ -199,7 +200,9 @@ public final class FakeController implements AutoCloseable {
                         .setAckRule(AckRule.WEAKER));
             }
             case GROUP, BROKER_ENDED -> answer.setGroup(GroupReply.newBuilder().setGroup(view()));
-            case CLUSTER -> answer.setCluster(ClusterReply.getDefaultInstance());
+            case CLUSTER ->
+                answer.setCluster(ClusterReply.newBuilder()
+                        .addMembers(ControllerMember.newBuilder().setAddress(leaderAddress)));
             default -> answer.setStatus(Status.newBuilder().setCode(StatusCode.UNSUPPORTED));
         }
         return answer.build();

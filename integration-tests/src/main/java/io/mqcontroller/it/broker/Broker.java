@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** One Apache broker in controller mode, unmodified or with the agent; it keeps its ports and its store over restarts. */
@@ -35,7 +35,7 @@ public final class Broker implements AutoCloseable {
     private final String name;
     private final Path folder;
     private final int port;
-    private final Map<String, String> keys = new TreeMap<>();
+    private final Map<String, String> keys = new ConcurrentSkipListMap<>();
     private BrokerKind kind = BrokerKind.UNMODIFIED;
     private Product product = Product.underTest();
     private String jvmOptions = "-Xms200m -Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";

@@ -37,6 +37,7 @@ final class CampaignCluster implements AutoCloseable {
     private final Placement placement;
     private final List<TestCluster> groups = new ArrayList<>();
     private final TestCluster servers;
+    private final List<ControllerNode> firstControllers;
     private final Optional<Closing> closing;
     /** Where a run begins that upgrades everything in the end. */
     private final Optional<Product> oldRelease =
@@ -52,7 +53,8 @@ final class CampaignCluster implements AutoCloseable {
                 .placement(placement);
         closing = plan.closed() ? Optional.of(Closing.prepare(builder)) : Optional.empty();
         servers = builder.prepare();
-        controllers().nodes().forEach(node -> disks.mountAt(node.storePath()));
+        firstControllers = List.copyOf(controllers().nodes());
+        firstControllers.forEach(node -> disks.mountAt(node.storePath()));
         closing.ifPresent(files -> files.encrypt(controllers()));
         oldRelease.ifPresent(old -> controllers().nodes().forEach(node -> node.use(old)));
         for (GroupPlan group : plan.groups()) {
@@ -168,11 +170,23 @@ final class CampaignCluster implements AutoCloseable {
      * taken effect, so neither is switched off before the controllers have said who is a member.
      */
     void replace(ControllerNode old) {
+        if (isLastForUnmodifiedBrokers(old)) {
+            throw new IllegalStateException("a broker would know no controller any more");
+        }
         ControllerNode fresh = controllers().prepareJoining();
         disks.mountAt(fresh.storePath());
         controllers().start(fresh);
         servers.await(fresh.id() + " has replaced " + old.id(), 300, () -> tryToReplace(old, fresh));
         retire(old);
+    }
+
+    /** They know only the controllers that their files named when they started; so, for long, did the first release's agents. */
+    private boolean isLastForUnmodifiedBrokers(ControllerNode node) {
+        return controllers().nodes().stream()
+                        .filter(firstControllers::contains)
+                        .toList()
+                        .equals(List.of(node))
+                && (beginsWithOldRelease() || !plan.groups().stream().allMatch(GroupPlan::allHaveAgents));
     }
 
     private boolean tryToReplace(ControllerNode old, ControllerNode fresh) {
@@ -190,11 +204,14 @@ final class CampaignCluster implements AutoCloseable {
         return members.exitCode() == 0 && members.output().lines().noneMatch(row -> row.startsWith(node.id() + " "));
     }
 
-    /** The files of those that stay name the members, as the operator has corrected them. */
+    /** The files of controllers and brokers name the members from their next starts on, as the operator has corrected them. */
     private void retire(ControllerNode node) {
         node.close();
         controllers().nodes().remove(node);
         controllers().nodes().forEach(controllers()::writeConfiguration);
+        groups.forEach(group -> group.brokers()
+                .forEach(broker ->
+                        broker.configure("controllerAddr", controllers().addresses())));
     }
 
     /** Sets the wall clock of a host so far from true time; the result sets it right. */

@@ -18,8 +18,13 @@ public final class Disks implements AutoCloseable {
 
     /** What the processes of this machine had not synced is lost, and so are they. */
     public void cutPower(Path store, List<ProcessHandle> processes) {
-        diskAt(store).cutPower();
+        fail(store);
         kill(processes);
+    }
+
+    /** The same for the disk alone: it takes nothing more until its {@linkplain #restorePower power is restored}. */
+    public void fail(Path store) {
+        diskAt(store).cutPower();
     }
 
     /** Returns when they have no files open any more. */

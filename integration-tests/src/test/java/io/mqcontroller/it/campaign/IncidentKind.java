@@ -134,13 +134,15 @@ enum IncidentKind {
     MASTER_FROZEN(Lane.BROKERS, (cluster, incident) -> {
         return happens(Fault.FROZEN, cluster.master(incident.group()));
     }),
+    /** With the agent, in two cases of three, it loses what it had not synced. */
     SLAVE_KILLED(Lane.BROKERS, (cluster, incident) -> {
-        return happens(Fault.KILLED, cluster.slave(incident.group()));
+        Broker slave = cluster.slave(incident.group());
+        boolean keepsPower = slave.kind() == BrokerKind.UNMODIFIED || incident.beginMs() % 3 == 0;
+        return keepsPower ? happens(Fault.KILLED, slave) : losesPower(cluster.disks(), slave, incident);
     }),
     SLAVE_FROZEN(Lane.BROKERS, (cluster, incident) -> {
         return happens(Fault.FROZEN, cluster.slave(incident.group()));
     }),
-    /** In one half only its disk is, and it runs on until that is mended: what it writes into mapped memory is skipped. */
     MASTER_WITHOUT_POWER(Lane.BROKERS, (cluster, incident) -> {
         Broker master = cluster.master(incident.group());
         if (master.kind() == BrokerKind.UNMODIFIED) {
@@ -149,14 +151,7 @@ enum IncidentKind {
         if (cluster.dependsOnPowerOfMaster(incident.group())) {
             throw new IllegalStateException("it is alone in its SyncStateSet, and acknowledges before it syncs");
         }
-        List<ProcessHandle> processes = master.processes();
-        boolean runsOn = incident.beginMs() % 2 == 1;
-        cluster.disks().cutPower(master.store(), runsOn ? List.of() : processes);
-        return () -> {
-            Disks.kill(processes);
-            cluster.disks().restorePower(master.store());
-            master.start();
-        };
+        return losesPower(cluster.disks(), master, incident);
     }),
     /** An operator starts it anew when there is room: what hangs in RocketMQ then hangs for good. */
     MASTER_WITH_FULL_DISK(Lane.BROKERS, (cluster, incident) -> {
@@ -279,5 +274,20 @@ enum IncidentKind {
     private static Runnable happens(Fault fault, Broker broker) {
         fault.strike(broker);
         return () -> fault.heal(broker);
+    }
+
+    /** In one half only its disk does, and it runs on until that is mended: what it writes into mapped memory is skipped. */
+    private static Runnable losesPower(Disks disks, Broker broker, Incident incident) {
+        List<ProcessHandle> processes = broker.processes();
+        if (incident.beginMs() % 2 == 1) {
+            disks.fail(broker.store());
+        } else {
+            disks.cutPower(broker.store(), processes);
+        }
+        return () -> {
+            Disks.kill(processes);
+            disks.restorePower(broker.store());
+            broker.start();
+        };
     }
 }

@@ -137,7 +137,10 @@ enum IncidentKind {
     /** With the agent, in two cases of three, it loses what it had not synced. */
     SLAVE_KILLED(Lane.BROKERS, (cluster, incident) -> {
         Broker slave = cluster.slave(incident.group());
-        boolean keepsPower = slave.kind() == BrokerKind.UNMODIFIED || incident.beginMs() % 3 == 0;
+        boolean keepsPower = slave.kind() == BrokerKind.UNMODIFIED
+                || incident.beginMs() % 3 == 0
+                // While no controller says who is master, it may be this one.
+                || cluster.dependsOnPowerOfMaster(incident.group());
         return keepsPower ? happens(Fault.KILLED, slave) : losesPower(cluster.disks(), slave, incident);
     }),
     SLAVE_FROZEN(Lane.BROKERS, (cluster, incident) -> {

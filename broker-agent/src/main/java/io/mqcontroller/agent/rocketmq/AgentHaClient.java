@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.SlaveLogPreparation;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -19,9 +21,9 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 
 /**
- * RocketMQ's client that copies the master's log, made to begin at once, to confirm no torn message, and to survive a full disk.
- * The log is mapped into memory: touching a page for which there is no room throws an error that is no exception, and
- * RocketMQ's thread would end by it, without closing its connection, and never be started again.
+ * RocketMQ's client that copies the master's log, made to begin at once, to confirm only what is whole and, with {@code SYNC_FLUSH},
+ * synced, and to survive a full disk. The log is mapped into memory: touching a page for which there is no room throws an error that is
+ * no exception, and RocketMQ's thread would end by it, without closing its connection, and never be started again.
  */
 class AgentHaClient extends AutoSwitchHAClient {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -40,7 +42,16 @@ class AgentHaClient extends AutoSwitchHAClient {
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
 
+    /** Empty then, too, and always without {@code SYNC_FLUSH}. */
+    private Optional<SyncedConfirmations> synced = Optional.empty();
+
     private long connectedNanos;
+
+    /** Lets a frame go to the master, now or later; false ends the connection. */
+    @FunctionalInterface
+    interface WriteGate {
+        boolean pass(Confirmation frame) throws IOException;
+    }
 
     AgentHaClient(
             AutoSwitchHAService service,
@@ -73,6 +84,7 @@ class AgentHaClient extends AutoSwitchHAClient {
     public void init() throws IOException {
         super.init();
         StoreInternals.afterEachRead(this, read -> {
+            synced.ifPresent(SyncedConfirmations::release);
             if (reserve.isReached()) {
                 throw new IllegalStateException("the disk is all but full; copying goes on when there is room");
             }
@@ -80,7 +92,12 @@ class AgentHaClient extends AutoSwitchHAClient {
                 HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
         });
-        StoreInternals.beforeEachWrite(this, () -> copied.map(this::mayConfirm).orElse(true));
+        StoreInternals.aroundEachWrite(this, this::pass);
+    }
+
+    private boolean pass(Confirmation frame) throws IOException {
+        return copied.map(this::mayConfirm).orElse(true)
+                && (synced.isPresent() ? synced.get().offer(frame) : frame.send());
     }
 
     /**
@@ -141,7 +158,12 @@ class AgentHaClient extends AutoSwitchHAClient {
         if (state == HAConnectionState.HANDSHAKE) {
             connectedNanos = System.nanoTime();
             copied = Optional.empty();
+            synced = Optional.empty();
         } else if (state == HAConnectionState.TRANSFER) {
+            if (store.isSyncDiskFlush()) {
+                LogRanges log = new LogRanges(store);
+                synced = Optional.of(new SyncedConfirmations(log.surelySyncedUntil(), log::end, log::sync));
+            }
             // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
             epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
             copied = Optional.of(new CopyCheck(store));

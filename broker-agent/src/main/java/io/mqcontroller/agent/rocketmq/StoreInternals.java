@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
@@ -80,13 +79,16 @@ final class StoreInternals {
         ((AbstractHAReader) get(AutoSwitchHAClient.class, client, "haReader")).registerHook(bytes -> look.accept(read));
     }
 
-    /** Asks before the client tells its master anything; false ends the connection. Anew after each {@code init}. */
-    static void beforeEachWrite(AgentHaClient client, BooleanSupplier allowed) {
+    /** Leaves it to {@code gate} whether and when the client tells its master anything. Anew after each {@code init}. */
+    static void aroundEachWrite(AgentHaClient client, AgentHaClient.WriteGate gate) {
         HAWriter writer = (HAWriter) get(AutoSwitchHAClient.class, client, "haWriter");
         set(AutoSwitchHAClient.class, client, "haWriter", new HAWriter() {
             @Override
             public boolean write(SocketChannel channel, ByteBuffer frame) throws IOException {
-                return allowed.getAsBoolean() && writer.write(channel, frame);
+                // The client uses its buffer again.
+                ByteBuffer copy =
+                        ByteBuffer.allocate(frame.remaining()).put(frame).flip();
+                return gate.pass(() -> writer.write(channel, copy));
             }
         });
     }

@@ -35,6 +35,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
@@ -98,6 +99,8 @@ final class StoreReplica implements AutoCloseable {
         config.setTimerWheelEnable(false);
         config.setHaListenPort(0);
         config.setHaSendHeartbeatInterval(100);
+        // So that tests with three replicas have both ways of confirming.
+        config.setFlushDiskType(id == 3 ? FlushDiskType.SYNC_FLUSH : FlushDiskType.ASYNC_FLUSH);
         config.setBrokerRole(role);
         BrokerConfig broker = new BrokerConfig();
         broker.setBrokerId(brokerId);

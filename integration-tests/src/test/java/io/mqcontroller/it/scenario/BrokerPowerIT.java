@@ -1,14 +1,21 @@
 package io.mqcontroller.it.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Disks;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.DirectLoad;
 import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.raft.process.Strace;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Machines lose their power soon after their brokers got a role, and come back. RocketMQ writes small files without syncing them, so
@@ -44,6 +51,45 @@ class BrokerPowerIT {
             GroupView after = cluster.awaitAllInSync();
             assertTrue(after.masterEpoch() > before.masterEpoch(), after::toString);
             cluster.brokers().forEach(Broker::close);
+        }
+    }
+
+    /** The slave has the slower disk. It is back first, and is elected: what only the old master has is cut off then. */
+    @Test
+    @DisabledIfSystemProperty(named = "it.skipStrace", matches = "true")
+    void withSyncFlushAGroupThatLosesItsPowerLosesNoMessage() throws IOException {
+        TestCluster cluster = TestCluster.of("power-sync")
+                .controllers(1)
+                .agents(2)
+                .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("flushDiskType", "SYNC_FLUSH")
+                .prepare();
+        try (cluster;
+                Disks disks = new Disks()) {
+            cluster.brokers().forEach(broker -> disks.mountAt(broker.store()));
+            cluster.heal();
+            Broker master = cluster.master();
+            Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
+            long slaveId = slave.id().orElseThrow();
+            try (DirectLoad load = DirectLoad.start(cluster)) {
+                Strace slowDisk = Strace.attachToMappedSyncs(slave.process().pid(), "delay_enter=300ms:when=1+");
+                try (slowDisk) {
+                    load.awaitMore(20);
+                    cluster.controllers().killAll();
+                    disks.cutPower(slave.store(), slave.processes());
+                    disks.cutPower(master.store(), master.processes());
+                }
+                List<Send> sends = load.finish();
+
+                cluster.brokers().forEach(broker -> disks.restorePower(broker.store()));
+                cluster.controllers().startAll();
+                slave.start();
+                cluster.awaitGroup("the slave is elected", 90, view -> view.isMaster(slaveId));
+                cluster.heal();
+                assertEquals(List.of(), load.lost(sends));
+            } finally {
+                cluster.brokers().forEach(Broker::close);
+            }
         }
     }
 }

@@ -32,6 +32,11 @@ public final class Strace implements AutoCloseable {
         return attach(pid, injecting(SYNCS, fault));
     }
 
+    /** The same for syncs of files that are mapped into memory, as the log of a broker is. */
+    public static Strace attachToMappedSyncs(long pid, String fault) throws IOException {
+        return attach(pid, injecting("msync", fault));
+    }
+
     /** The same for writes of this file, which need not be there yet. */
     public static Strace attachToWrites(long pid, Path file, String fault) throws IOException {
         List<String> command = new ArrayList<>(injecting(WRITES, fault));

@@ -58,6 +58,31 @@ public final class LogRanges implements OwnLog {
         }
     }
 
+    /**
+     * Where the file begins that RocketMQ has flushed last. A start takes all that it finds for flushed, though a broker that was killed
+     * may have left the last of it in memory.
+     */
+    public long surelySyncedUntil() {
+        long flushed = Math.min(store.getFlushedWhere(), end());
+        return flushed - flushed % fileSize();
+    }
+
+    /** Returns when this range is on the disk. Not by the file's channel, which an interrupt would close. */
+    public void sync(long from, long to) {
+        for (long offset = Math.max(from, begin()); offset < to; offset += fileSize() - offset % fileSize()) {
+            SelectMappedBufferResult part = store.getCommitLog().getData(offset, false);
+            if (part == null) {
+                // It has expired meanwhile.
+                continue;
+            }
+            try {
+                part.getMappedFile().getMappedByteBuffer().force((int) (offset % fileSize()), part.getSize());
+            } finally {
+                part.release();
+            }
+        }
+    }
+
     /** A CRC32C for each block from there on that is wholly there; none after the first that isn't. */
     public List<Integer> checksums(long from, int blockBytes, int blocks) {
         List<Integer> sums = new ArrayList<>();

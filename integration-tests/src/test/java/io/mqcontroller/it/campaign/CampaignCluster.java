@@ -336,6 +336,11 @@ final class CampaignCluster implements AutoCloseable {
                 && groups.get(group).group().map(view -> view.inSync().size()).orElse(1) < 2;
     }
 
+    boolean survivesAnyPowerCut(int group) {
+        GroupPlan promised = plan.groups().get(group);
+        return promised.losesNothing() && promised.syncFlush();
+    }
+
     /** Runs an mqctl command; fails with the words of the refusal. */
     void operate(String... arguments) {
         OperatorCommand.Result result = mqctl(arguments);

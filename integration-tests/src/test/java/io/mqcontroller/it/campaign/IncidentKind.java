@@ -177,8 +177,15 @@ enum IncidentKind {
         Folders.empty(slave.store());
         return slave::start;
     }),
+    /** Where that may cost no message, they lose their power. */
     ALL_BROKERS_KILLED(Lane.BROKERS, (cluster, incident) -> {
         List<Broker> all = cluster.brokers(incident.group());
+        if (cluster.survivesAnyPowerCut(incident.group())) {
+            List<Runnable> restarts = all.stream()
+                    .map(broker -> losesPower(cluster.disks(), broker, incident))
+                    .toList();
+            return () -> restarts.forEach(Runnable::run);
+        }
         all.forEach(broker -> broker.process().kill());
         return () -> all.forEach(Broker::start);
     }),

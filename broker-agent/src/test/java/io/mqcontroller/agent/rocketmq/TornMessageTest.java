@@ -1,10 +1,12 @@
 package io.mqcontroller.agent.rocketmq;
 
 import static io.mqcontroller.agent.rocketmq.StoreReplica.within;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A master whose disk has failed goes on for a moment, and sends zeros for what it could not write. */
 @Tag("stores")
 class TornMessageTest extends StoreScenario {
+    private static final int PAGE_BYTES = 4096;
+
     private StoreReplica master;
     private StoreReplica slave;
 
@@ -50,6 +54,37 @@ class TornMessageTest extends StoreScenario {
         slave.awaitAllReadable();
     }
 
+    /** A start would take it, without its keys, its tag or its delay. */
+    @Test
+    void aMessageThatIsTornWithinItsPropertiesIsNotTaken() throws Exception {
+        long torn = master.ranges().end();
+        master.write("whole body", Map.of("note", "n".repeat(2 * PAGE_BYTES)));
+        master.zeroFrom((master.ranges().end() - 1) / PAGE_BYTES * PAGE_BYTES);
+
+        slave.follow(master, 1);
+
+        awaitRefusalAt(torn);
+    }
+
+    /** It ends with their length. */
+    @Test
+    void aMessageWithoutPropertiesIsTakenThoughItsLastPageHasOnlyZeros() throws Exception {
+        long begin = master.ranges().end();
+        master.write("x");
+        long end = master.ranges().end();
+        long besideBody = end - begin - 1;
+        master.write("x".repeat((int) (2 * PAGE_BYTES - end % PAGE_BYTES + Short.BYTES - besideBody)));
+        assertEquals(Short.BYTES, master.ranges().end() % PAGE_BYTES);
+        assertArrayEquals(
+                new byte[Short.BYTES], master.ranges().read(master.ranges().end() - Short.BYTES, Short.BYTES));
+
+        slave.follow(master, 1);
+
+        within("the slave has confirmed it").until(() -> master.replication().getConnectionList().stream()
+                .anyMatch(connection ->
+                        connection.getSlaveAckOffset() == master.ranges().end()));
+    }
+
     /** Else its master, which has stayed, would be alone for good. */
     @Test
     void aSlaveThatHasLeftTheSyncStateSetCopiesItAllTheSame() throws Exception {
@@ -76,6 +111,12 @@ class TornMessageTest extends StoreScenario {
 
         assertTrue(master.store().appendToCommitLog(torn, new byte[100], 0, 100));
 
+        awaitRefusalAt(torn);
+    }
+
+    private void awaitRefusalAt(long torn) {
+        within("the slave has connected")
+                .until(() -> !master.replication().getConnectionList().isEmpty());
         within("the slave has hung up, and has cut it off")
                 .until(() -> master.replication().getConnectionList().isEmpty()
                         && slave.ranges().end() == torn);

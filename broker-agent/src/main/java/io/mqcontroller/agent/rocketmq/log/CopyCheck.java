@@ -1,14 +1,20 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.OptionalLong;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
- * Finds torn messages in what a slave copies over one connection: those at which a start would cut the log. A master whose disk has
- * failed goes on for a moment, and sends zeros for what it could not write.
+ * Finds torn messages in what a slave copies over one connection: those at which a start would cut the log, and those that lack the end of
+ * their properties. A master whose disk has failed goes on for a moment, and sends zeros for the pages that it could not write.
  */
 public final class CopyCheck {
+    /** Larger pages begin where one of these does. */
+    private static final int PAGE_BYTES = 4096;
+
     private final DefaultMessageStore store;
     private final LogRanges log;
     private long next;
@@ -45,7 +51,7 @@ public final class CopyCheck {
                 skip();
             } else if (next + header.size() > end) {
                 break;
-            } else if (!isReadable()) {
+            } else if (!isReadable() || (header.isMessage() && lacksLastPage(header.size()))) {
                 return OptionalLong.of(next);
             } else {
                 next += header.size();
@@ -58,6 +64,25 @@ public final class CopyCheck {
     private boolean isReadable() {
         boolean checksBody = store.getMessageStoreConfig().isCheckCRCOnRecover();
         return LogTail.sizeAt(store.getCommitLog(), next, checksBody) != LogTail.Reader.UNREADABLE;
+    }
+
+    /**
+     * No checksum covers the properties, with which a message ends. Those of a batch may end with a zero, as their producer likes, so
+     * only zeros from the beginning of a page on count.
+     */
+    private boolean lacksLastPage(int size) {
+        long end = next + size;
+        int inLastPage = (int) ((end - 1) % log.fileSize() % PAGE_BYTES) + 1;
+        if (inLastPage >= size || !areZeros(end - 1, 1) || !areZeros(end - inLastPage, inLastPage)) {
+            return false;
+        }
+        MessageExt message = MessageDecoder.decode(ByteBuffer.wrap(log.read(next, size)), false);
+        // One without properties ends with their length.
+        return message == null || message.getProperties() != null;
+    }
+
+    private boolean areZeros(long from, int length) {
+        return Arrays.equals(log.read(from, length), new byte[length]);
     }
 
     /** The empty rest of a file is copied like a message. */

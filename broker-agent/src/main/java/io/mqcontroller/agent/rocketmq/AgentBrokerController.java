@@ -262,7 +262,7 @@ final class AgentBrokerController extends BrokerController {
                 .addAll(
                         0,
                         List.of(
-                                new PermitHook(writes, StoreHealth.of(getMessageStore()), services::areRunning),
+                                new PermitHook(writes, replica.health(), services::areRunning),
                                 new SentBackHook(writes)));
     }
 

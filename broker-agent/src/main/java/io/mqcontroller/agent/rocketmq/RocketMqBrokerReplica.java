@@ -363,6 +363,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         return peers.ask(address, question, timeoutMs);
     }
 
+    /** Knows what the last {@link #probe} found. */
+    StoreHealth health() {
+        return health;
+    }
+
     /** Sets what compares the logs. To be called before the agent starts. */
     void use(LogComparer logComparer) {
         comparer = Optional.of(logComparer);

@@ -21,6 +21,7 @@ final class StoreHealth {
     private final Path folder;
     private final Supplier<RunningFlags> flags;
     private final BooleanSupplier nearlyFull;
+    private volatile boolean tookLastProbe = true;
 
     StoreHealth(Path folder, Supplier<RunningFlags> flags, BooleanSupplier nearlyFull) {
         this.folder = folder;
@@ -35,14 +36,19 @@ final class StoreHealth {
                 new StoreReserve(store)::isReached);
     }
 
-    /** Whether a message may be appended now. Writes nothing to find out. */
+    /**
+     * Whether a message may be appended now. Writes nothing to find out. A master stays when no other replica is fit, and RocketMQ would
+     * go on acknowledging what it writes into the memory of a disk that has failed.
+     */
     boolean takesWrites() {
-        return flags.get().isWriteable() && !nearlyFull.getAsBoolean();
+        return tookLastProbe && flags.get().isWriteable() && !nearlyFull.getAsBoolean();
     }
 
     /** The reason why the store would not take writes, if there is one. Blocks as long as the disk does. */
     Optional<String> problem() {
-        return failedWrite().or(this::refusal);
+        Optional<String> failed = failedWrite();
+        tookLastProbe = failed.isEmpty();
+        return failed.or(this::refusal);
     }
 
     private Optional<String> failedWrite() {

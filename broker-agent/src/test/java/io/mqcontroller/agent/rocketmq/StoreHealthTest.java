@@ -1,8 +1,11 @@
 package io.mqcontroller.agent.rocketmq;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -72,5 +75,19 @@ class StoreHealthTest {
         folder = folder.resolve("missing");
         assertTrue(
                 problem().orElseThrow().contains("can't be written"), problem().toString());
+    }
+
+    /** RocketMQ 5.3 would acknowledge what it could not flush, and a master stays if no other replica is fit. */
+    @Test
+    void diskThatTakesNoByteGetsNoMessageUntilItDoesAgain() throws IOException {
+        Path missing = folder.resolve("missing");
+        StoreHealth health = new StoreHealth(missing, () -> flags, () -> false);
+        assertTrue(health.problem().isPresent());
+        assertFalse(health.takesWrites());
+
+        Files.createDirectory(missing);
+
+        assertEquals(Optional.empty(), health.problem());
+        assertTrue(health.takesWrites());
     }
 }

@@ -92,4 +92,38 @@ class BrokerPowerIT {
             }
         }
     }
+
+    /** It stays master, for there is no other; and this release passes over a flush that fails. */
+    @Test
+    void aMasterThatKnowsOfItsFailedDiskAcknowledgesNothing() {
+        TestCluster cluster = TestCluster.of("failed-disk")
+                .controllers(1)
+                .version("5.3.3")
+                .brokers(1)
+                .agents(1)
+                .prepare();
+        try (cluster;
+                Disks disks = new Disks()) {
+            Broker master = cluster.brokers().get(0);
+            disks.mountAt(master.store());
+            cluster.heal();
+            List<ProcessHandle> processes = master.processes();
+            try (DirectLoad load = DirectLoad.start(cluster)) {
+                disks.fail(master.store());
+                cluster.await("it has noticed", 30, () -> master.hasLogged("its store can't be written"));
+                long noticedMs = System.currentTimeMillis();
+                List<Send> later = cluster.await(
+                        "more sends are answered",
+                        60,
+                        () -> load.sends().stream()
+                                .filter(send -> send.startMs() > noticedMs)
+                                .toList(),
+                        sends -> sends.size() >= 200);
+                assertEquals(
+                        List.of(), later.stream().filter(Send::isAcknowledged).toList());
+            } finally {
+                Disks.kill(processes);
+            }
+        }
+    }
 }

@@ -328,12 +328,15 @@ final class CampaignCluster implements AutoCloseable {
         }
     }
 
-    /** Whether a group promises to lose nothing, and a power cut at its master could take the only copy of a message. */
-    boolean dependsOnPowerOfMaster(int group) {
-        GroupPlan promised = plan.groups().get(group);
-        return promised.allAck()
-                && !promised.syncFlush()
+    /** Whether a group promises to lose nothing, and its master may have the only copy of a message. */
+    boolean dependsOnDiskOfMaster(int group) {
+        return plan.groups().get(group).allAck()
                 && groups.get(group).group().map(view -> view.inSync().size()).orElse(1) < 2;
+    }
+
+    /** The same, and that copy may not be synced. */
+    boolean dependsOnPowerOfMaster(int group) {
+        return !plan.groups().get(group).syncFlush() && dependsOnDiskOfMaster(group);
     }
 
     boolean survivesAnyPowerCut(int group) {

@@ -141,7 +141,7 @@ enum IncidentKind {
                 || incident.beginMs() % 3 == 0
                 // While no controller says who is master, it may be this one.
                 || cluster.dependsOnPowerOfMaster(incident.group());
-        return keepsPower ? happens(Fault.KILLED, slave) : losesPower(cluster.disks(), slave, incident);
+        return keepsPower ? happens(Fault.KILLED, slave) : losesPowerOrDisk(cluster, slave, incident);
     }),
     SLAVE_FROZEN(Lane.BROKERS, (cluster, incident) -> {
         return happens(Fault.FROZEN, cluster.slave(incident.group()));
@@ -154,7 +154,7 @@ enum IncidentKind {
         if (cluster.dependsOnPowerOfMaster(incident.group())) {
             throw new IllegalStateException("it is alone in its SyncStateSet, and acknowledges before it syncs");
         }
-        return losesPower(cluster.disks(), master, incident);
+        return losesPowerOrDisk(cluster, master, incident);
     }),
     /** An operator starts it anew when there is room: what hangs in RocketMQ then hangs for good. */
     MASTER_WITH_FULL_DISK(Lane.BROKERS, (cluster, incident) -> {
@@ -182,7 +182,7 @@ enum IncidentKind {
         List<Broker> all = cluster.brokers(incident.group());
         if (cluster.survivesAnyPowerCut(incident.group())) {
             List<Runnable> restarts = all.stream()
-                    .map(broker -> losesPower(cluster.disks(), broker, incident))
+                    .map(broker -> losesPower(cluster.disks(), broker))
                     .toList();
             return () -> restarts.forEach(Runnable::run);
         }
@@ -287,17 +287,25 @@ enum IncidentKind {
     }
 
     /** In one half only its disk does, and it runs on until that is mended: what it writes into mapped memory is skipped. */
-    private static Runnable losesPower(Disks disks, Broker broker, Incident incident) {
-        List<ProcessHandle> processes = broker.processes();
-        if (incident.beginMs() % 2 == 1) {
-            disks.fail(broker.store());
-        } else {
-            disks.cutPower(broker.store(), processes);
+    private static Runnable losesPowerOrDisk(CampaignCluster cluster, Broker broker, Incident incident) {
+        if (incident.beginMs() % 2 == 0 || cluster.dependsOnDiskOfMaster(incident.group())) {
+            return losesPower(cluster.disks(), broker);
         }
+        List<ProcessHandle> processes = broker.processes();
+        cluster.disks().fail(broker.store());
         return () -> {
             Disks.kill(processes);
-            disks.restorePower(broker.store());
-            broker.start();
+            getsPower(cluster.disks(), broker);
         };
+    }
+
+    private static Runnable losesPower(Disks disks, Broker broker) {
+        disks.cutPower(broker.store(), broker.processes());
+        return () -> getsPower(disks, broker);
+    }
+
+    private static void getsPower(Disks disks, Broker broker) {
+        disks.restorePower(broker.store());
+        broker.start();
     }
 }

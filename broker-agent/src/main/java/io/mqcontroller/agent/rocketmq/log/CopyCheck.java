@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.OptionalLong;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -73,16 +72,12 @@ public final class CopyCheck {
     private boolean lacksLastPage(int size) {
         long end = next + size;
         int inLastPage = (int) ((end - 1) % log.fileSize() % PAGE_BYTES) + 1;
-        if (inLastPage >= size || !areZeros(end - 1, 1) || !areZeros(end - inLastPage, inLastPage)) {
+        if (inLastPage >= size || !log.areZeros(end - 1, 1) || !log.areZeros(end - inLastPage, inLastPage)) {
             return false;
         }
         MessageExt message = MessageDecoder.decode(ByteBuffer.wrap(log.read(next, size)), false);
         // One without properties ends with their length.
         return message == null || message.getProperties() != null;
-    }
-
-    private boolean areZeros(long from, int length) {
-        return Arrays.equals(log.read(from, length), new byte[length]);
     }
 
     /** The empty rest of a file is copied like a message. */

@@ -44,6 +44,11 @@ public final class LogRanges implements OwnLog {
         return bytes;
     }
 
+    /** False also if some of them are not there. */
+    boolean areZeros(long from, int length) {
+        return Arrays.equals(read(from, length), new byte[length]);
+    }
+
     private int readWithinFile(long offset, byte[] into, int at) {
         SelectMappedBufferResult part = store.getCommitLog().getData(offset, false);
         if (part == null) {
@@ -105,7 +110,7 @@ public final class LogRanges implements OwnLog {
     @Override
     public long surelyWholeUntil() {
         long end = end();
-        if (end == begin() || !Arrays.equals(read(end - 1, 1), new byte[1])) {
+        if (end == begin() || !areZeros(end - 1, 1)) {
             return end;
         }
         long offset = end - end % fileSize();

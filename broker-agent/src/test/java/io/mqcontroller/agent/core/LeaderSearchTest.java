@@ -300,7 +300,8 @@ class LeaderSearchTest {
     private Set<String> dialedWhileAllRefuse() {
         Set<String> dialed = new HashSet<>();
         agent.on(new AgentEvent.ConnectionLost(agent.connection, "reset"));
-        while (agent.did(AgentAction.Dial.class)) {
+        for (int dials = 0; agent.did(AgentAction.Dial.class); dials++) {
+            assertTrue(dials < 10, "a round ends with a pause");
             AgentAction.Dial dial = agent.last(AgentAction.Dial.class);
             dialed.add(dial.address());
             agent.on(new AgentEvent.ConnectionLost(dial.connection(), "refused"));

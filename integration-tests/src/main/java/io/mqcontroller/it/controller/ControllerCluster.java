@@ -140,6 +140,11 @@ public final class ControllerCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** The first controller but this one. */
+    public ControllerNode followerOf(ControllerNode leader) {
+        return nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
+    }
+
     /** All nodes that should run are ready. */
     public boolean isReady() {
         return nodes.stream().filter(ControllerNode::isRunning).allMatch(ControllerNode::isReady);

@@ -269,10 +269,7 @@ final class CampaignCluster implements AutoCloseable {
 
     ControllerNode follower() {
         ControllerNode leader = leader();
-        return controllers().nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        return controllers().followerOf(leader);
     }
 
     List<Host> controllerHosts() {

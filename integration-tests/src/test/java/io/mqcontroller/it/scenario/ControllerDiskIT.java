@@ -207,10 +207,7 @@ class ControllerDiskIT {
 
     private ControllerNode anyFollower() {
         ControllerNode leader = controllers.awaitLeader();
-        return controllers.nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        return controllers.followerOf(leader);
     }
 
     private static int keptAside(ControllerNode node) {

@@ -368,10 +368,7 @@ class KnownIssuesIT {
     @Test
     void brokerHeardOnlyByAFollowerIsAlive() throws IOException {
         ControllerNode leader = controllers.awaitLeader();
-        ControllerNode follower = controllers.nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        ControllerNode follower = controllers.followerOf(leader);
         try (SimulatedGroup group = new SimulatedGroup(controllers)) {
             group.join(1).timingOutAfter(3_000).beatTo(follower.address());
             group.awaitAlive(1L);

@@ -15,10 +15,7 @@ class UnlistedLeaderIT {
                 .prepare()) {
             cluster.controllers().startAll();
             ControllerNode leader = cluster.controllers().awaitLeader();
-            ControllerNode follower = cluster.controllers().nodes().stream()
-                    .filter(node -> node != leader)
-                    .findFirst()
-                    .orElseThrow();
+            ControllerNode follower = cluster.controllers().followerOf(leader);
             cluster.brokers().forEach(broker -> broker.configure("controllerAddr", follower.address()));
             cluster.heal();
 

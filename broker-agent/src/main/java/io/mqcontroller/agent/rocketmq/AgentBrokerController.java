@@ -119,6 +119,7 @@ final class AgentBrokerController extends BrokerController {
                 master -> new ReplicaLog(getBrokerOuterAPI().getRemotingClient(), master, REPLICA_LOG_TIMEOUT_MS),
                 () -> Staleness.isMember(agent.status()));
         StoreInternals.replaceReplication(getMessageStore(), replication);
+        QueueWriteAhead.addTo(StoreInternals.innermost(getMessageStore()));
         SkippedMessageDispatcher.addTo(StoreInternals.innermost(getMessageStore()));
         return true;
     }

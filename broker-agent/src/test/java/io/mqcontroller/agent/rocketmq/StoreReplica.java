@@ -118,6 +118,7 @@ final class StoreReplica implements AutoCloseable {
         replication =
                 new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
         StoreInternals.replaceReplication(store, replication);
+        QueueWriteAhead.addTo(store);
         SkippedMessageDispatcher.addTo(store);
         assertTrue(store.load());
         store.start();

@@ -212,6 +212,9 @@ final class Campaign {
             Verdict verdict = clients.history().get().finish();
             if (verdict.kind() == Verdict.Kind.NOT_LINEARIZABLE) {
                 violations.add("what clients were told by the controllers can't be true: " + verdict);
+            } else if (verdict.kind() == Verdict.Kind.UNDECIDED) {
+                violations.add(
+                        "it is not known whether what clients were told by the controllers can be true: " + verdict);
             }
         }
     }

@@ -137,6 +137,13 @@ final class ConfirmedHaService extends AutoSwitchHAService {
         return store.getMaxPhyOffset();
     }
 
+    /** The store calls this when it closes, right before it waits for the thread that builds its queues. */
+    @Override
+    public void shutdown() {
+        super.shutdown();
+        DispatcherStop.atConfirmOffset(getDefaultMessageStore());
+    }
+
     @Override
     public synchronized void setSyncStateSet(Set<Long> confirmed) {
         members = Set.copyOf(confirmed);

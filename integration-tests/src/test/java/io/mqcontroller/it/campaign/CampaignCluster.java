@@ -336,6 +336,12 @@ final class CampaignCluster implements AutoCloseable {
         return !plan.groups().get(group).syncFlush() && dependsOnDiskOfMaster(group);
     }
 
+    /** Whether a group promises to lose nothing, and has a slave without the agent, which confirms what a failed disk has torn. */
+    boolean confirmsTornMessages(int group) {
+        GroupPlan promised = plan.groups().get(group);
+        return promised.allAck() && !promised.allHaveAgents();
+    }
+
     boolean survivesAnyPowerCut(int group) {
         GroupPlan promised = plan.groups().get(group);
         return promised.losesNothing() && promised.syncFlush();

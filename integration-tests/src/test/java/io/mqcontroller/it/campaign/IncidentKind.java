@@ -288,7 +288,9 @@ enum IncidentKind {
 
     /** In one half only its disk does, and it runs on until that is mended: what it writes into mapped memory is skipped. */
     private static Runnable losesPowerOrDisk(CampaignCluster cluster, Broker broker, Incident incident) {
-        if (incident.beginMs() % 2 == 0 || cluster.dependsOnDiskOfMaster(incident.group())) {
+        if (incident.beginMs() % 2 == 0
+                || cluster.dependsOnDiskOfMaster(incident.group())
+                || cluster.confirmsTornMessages(incident.group())) {
             return losesPower(cluster.disks(), broker);
         }
         List<ProcessHandle> processes = broker.processes();

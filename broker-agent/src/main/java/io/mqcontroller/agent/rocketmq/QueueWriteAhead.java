@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
 import static org.apache.rocketmq.store.ConsumeQueue.CQ_STORE_UNIT_SIZE;
+import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +26,6 @@ final class QueueWriteAhead implements CommitLogDispatcher {
     /** Later releases stand still on a disk that has failed, and a full one refuses only new pages: they are spared the other writes. */
     private static final boolean EVERY_ENTRY = MQVersion.CURRENT_VERSION <= MQVersion.Version.V5_3_9.ordinal();
 
-    private static final int PAGE_BYTES = 4_096;
     /** RocketMQ logs the failure and tries the message again at once. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -58,7 +58,7 @@ final class QueueWriteAhead implements CommitLogDispatcher {
     private boolean beginsPage(DispatchRequest message) {
         int fileBytes = store.getMessageStoreConfig().getMappedFileSizeConsumeQueue();
         long lastByte = message.getConsumeQueueOffset() * CQ_STORE_UNIT_SIZE % fileBytes + CQ_STORE_UNIT_SIZE - 1;
-        return lastByte % PAGE_BYTES < CQ_STORE_UNIT_SIZE;
+        return lastByte % OS_PAGE_SIZE < CQ_STORE_UNIT_SIZE;
     }
 
     /** An entry that RocketMQ does not write as well would lie behind the queue's end, where the next start finds it. */

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
+
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -11,9 +13,6 @@ import org.apache.rocketmq.store.DefaultMessageStore;
  * their properties. A master whose disk has failed goes on for a moment, and sends zeros for the pages that it could not write.
  */
 public final class CopyCheck {
-    /** Larger pages begin where one of these does. */
-    private static final int PAGE_BYTES = 4096;
-
     private final DefaultMessageStore store;
     private final LogRanges log;
     private long next;
@@ -67,11 +66,11 @@ public final class CopyCheck {
 
     /**
      * No checksum covers the properties, with which a message ends. Those of a batch may end with a zero, as their producer likes, so
-     * only zeros from the beginning of a page on count.
+     * only zeros from the beginning of a page on count. Larger pages begin where one of 4 KiB does.
      */
     private boolean lacksLastPage(int size) {
         long end = next + size;
-        int inLastPage = (int) ((end - 1) % log.fileSize() % PAGE_BYTES) + 1;
+        int inLastPage = (int) ((end - 1) % log.fileSize() % OS_PAGE_SIZE) + 1;
         if (inLastPage >= size || !log.areZeros(end - 1, 1) || !log.areZeros(end - inLastPage, inLastPage)) {
             return false;
         }

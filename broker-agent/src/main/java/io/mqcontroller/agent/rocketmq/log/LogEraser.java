@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.Arrays;
@@ -19,8 +21,7 @@ public final class LogEraser {
     /** Where an entry of a queue has the size of its message. */
     private static final int SIZE_IN_ENTRY = Long.BYTES;
 
-    private static final int PAGE_BYTES = 4_096;
-    private static final int BLOCK_BYTES = 16 * PAGE_BYTES;
+    private static final int BLOCK_BYTES = 16 * OS_PAGE_SIZE;
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
     private LogEraser() {}
@@ -73,9 +74,9 @@ public final class LogEraser {
 
     /** From the back, so that the next start finds what a crash leaves, and it is cut once more. */
     private static void erase(RandomAccessFile file, long from, long until) throws IOException {
-        byte[] page = new byte[PAGE_BYTES];
+        byte[] page = new byte[OS_PAGE_SIZE];
         for (long to = until; to > from; ) {
-            long begin = Math.max(from, (to - 1) / PAGE_BYTES * PAGE_BYTES);
+            long begin = Math.max(from, (to - 1) / OS_PAGE_SIZE * OS_PAGE_SIZE);
             int length = (int) (to - begin);
             file.seek(begin);
             file.readFully(page, 0, length);

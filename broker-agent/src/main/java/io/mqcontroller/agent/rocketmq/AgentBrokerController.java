@@ -9,7 +9,6 @@ import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
-import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
@@ -118,9 +117,7 @@ final class AgentBrokerController extends BrokerController {
                 },
                 master -> new ReplicaLog(getBrokerOuterAPI().getRemotingClient(), master, REPLICA_LOG_TIMEOUT_MS),
                 () -> Staleness.isMember(agent.status()));
-        StoreInternals.replaceReplication(getMessageStore(), replication);
-        QueueWriteAhead.addTo(StoreInternals.innermost(getMessageStore()));
-        SkippedMessageDispatcher.addTo(StoreInternals.innermost(getMessageStore()));
+        StoreSetup.apply(getMessageStore(), replication);
         return true;
     }
 

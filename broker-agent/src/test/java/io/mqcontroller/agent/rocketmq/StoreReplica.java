@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
-import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -117,9 +116,7 @@ final class StoreReplica implements AutoCloseable {
         }
         replication =
                 new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
-        StoreInternals.replaceReplication(store, replication);
-        QueueWriteAhead.addTo(store);
-        SkippedMessageDispatcher.addTo(store);
+        StoreSetup.apply(store, replication);
         assertTrue(store.load());
         store.start();
         replication.setLocalBrokerId(id);

@@ -114,7 +114,7 @@ final class Campaign {
         List<Send> lost = new ArrayList<>();
         check(group.name() + ": all that is there can be read", () -> lost.addAll(ofGroup.lostSends()));
         // A full disk may leave half a message in the log, and RocketMQ gives its offset to another one.
-        if (!plan.strikes(IncidentKind.MASTER_WITH_FULL_DISK, number)) {
+        if (!plan.strikes(IncidentKind.MASTER_WITH_FULL_DISK, number) || cluster.keepsTornMessages(number)) {
             check(group.name() + ": offsets follow each other", ofGroup::checkOffsets);
         }
         boolean bothAtOnce = !ofGroup.overlaps().isEmpty();

@@ -336,10 +336,12 @@ final class CampaignCluster implements AutoCloseable {
         return !plan.groups().get(group).syncFlush() && dependsOnDiskOfMaster(group);
     }
 
-    /** Whether a group promises to lose nothing, and has a slave without the agent, which confirms what a failed disk has torn. */
-    boolean confirmsTornMessages(int group) {
-        GroupPlan promised = plan.groups().get(group);
-        return promised.allAck() && !promised.allHaveAgents();
+    /**
+     * Whether a group has a broker without the agent. It confirms what a full or failed disk has torn, and cuts its log there at its next
+     * start, after which it may never copy again.
+     */
+    boolean keepsTornMessages(int group) {
+        return !plan.groups().get(group).allHaveAgents();
     }
 
     boolean survivesAnyPowerCut(int group) {

@@ -158,6 +158,9 @@ enum IncidentKind {
     }),
     /** An operator starts it anew when there is room: what hangs in RocketMQ then hangs for good. */
     MASTER_WITH_FULL_DISK(Lane.BROKERS, (cluster, incident) -> {
+        if (cluster.keepsTornMessages(incident.group())) {
+            throw new IllegalStateException("brokers without the agent may not recover from it");
+        }
         Broker master = cluster.master(incident.group());
         cluster.disks().fill(master.store());
         return () -> {
@@ -290,7 +293,7 @@ enum IncidentKind {
     private static Runnable losesPowerOrDisk(CampaignCluster cluster, Broker broker, Incident incident) {
         if (incident.beginMs() % 2 == 0
                 || cluster.dependsOnDiskOfMaster(incident.group())
-                || cluster.confirmsTornMessages(incident.group())) {
+                || cluster.keepsTornMessages(incident.group())) {
             return losesPower(cluster.disks(), broker);
         }
         List<ProcessHandle> processes = broker.processes();

@@ -20,7 +20,8 @@ final class HandshakeFailure {
         if (isOfUnknownIssuer(root)) {
             return "its certificate is of no issuer in tls.server.trustCertPath";
         }
-        if (message.startsWith("Empty client certificate chain")) {
+        // Newer runtimes put the name of the alert first.
+        if (message.contains("Empty client certificate chain")) {
             return "it shows no certificate, and tls.server.need.client.auth is require: give it one with"
                     + " tls.client.certPath";
         }

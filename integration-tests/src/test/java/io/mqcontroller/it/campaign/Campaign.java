@@ -114,7 +114,7 @@ final class Campaign {
         List<Send> lost = new ArrayList<>();
         check(group.name() + ": all that is there can be read", () -> lost.addAll(ofGroup.lostSends()));
         // A full disk may leave half a message in the log, and RocketMQ gives its offset to another one.
-        if (!plan.strikes(IncidentKind.MASTER_WITH_FULL_DISK, number) || cluster.keepsTornMessages(number)) {
+        if (!wasStruckBy(IncidentKind.MASTER_WITH_FULL_DISK, number)) {
             check(group.name() + ": offsets follow each other", ofGroup::checkOffsets);
         }
         boolean bothAtOnce = !ofGroup.overlaps().isEmpty();
@@ -133,6 +133,10 @@ final class Campaign {
             check(group.name() + ": all replicas know the newest epoch", () -> awaitEqualEpochs(number));
         }
         return new GroupOutcome(group, ofGroup.acknowledged(), lost.size(), bothAtOnce, ofGroup.longestSilenceMs());
+    }
+
+    private boolean wasStruckBy(IncidentKind kind, int number) {
+        return struck.stream().anyMatch(incident -> incident.kind() == kind && incident.group() == number);
     }
 
     /** @param byWhom the brokers that may have acknowledged it */

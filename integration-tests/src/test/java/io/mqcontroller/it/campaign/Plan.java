@@ -98,10 +98,6 @@ record Plan(long seed, int controllers, boolean closed, List<GroupPlan> groups, 
         return numbered;
     }
 
-    boolean strikes(IncidentKind kind, int group) {
-        return incidents.stream().anyMatch(incident -> incident.kind() == kind && incident.group() == group);
-    }
-
     boolean strikes(Lane lane) {
         return incidents.stream().anyMatch(incident -> incident.kind().lane() == lane);
     }

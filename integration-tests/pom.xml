@@ -63,11 +63,23 @@
       <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
+      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1</artifactId><version>${project.version}</version><type>pom</type>
+      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.0</artifactId><version>${project.version}</version><type>pom</type>
       <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
+      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.4.0</artifactId><version>${project.version}</version><type>pom</type>
+      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.3</artifactId><version>${project.version}</version><type>pom</type>
+      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.0</artifactId><version>${project.version}</version><type>pom</type>
       <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
@@ -91,7 +103,7 @@
       <activation><property><name>it.features</name></property></activation>
       <dependencies>
         <dependency>
-          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.0-proxy</artifactId><version>${project.version}</version><type>pom</type>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1-proxy</artifactId><version>${project.version}</version><type>pom</type>
           <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>
@@ -102,26 +114,6 @@
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-4.3.2</artifactId><version>${project.version}</version><type>pom</type>
-          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>5.3.0</id>
-      <activation><property><name>it.release</name><value>5.3.0</value></property></activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.0</artifactId><version>${project.version}</version><type>pom</type>
-          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>5.4.0</id>
-      <activation><property><name>it.release</name><value>5.4.0</value></property></activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.4.0</artifactId><version>${project.version}</version><type>pom</type>
           <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>

@@ -13,8 +13,11 @@
   <description>Apache RocketMQ, one release a folder, laid out as target/lib: its programs run as processes of their own.</description>
 
   <modules>
+    <module>5.5.1</module>
     <module>5.5.0</module>
+    <module>5.4.0</module>
     <module>5.3.3</module>
+    <module>5.3.0</module>
     <module>5.1.4</module>
     <module>4.9.7</module>
     <module>client-driver</module>
@@ -30,27 +33,17 @@
     <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF</error.prone>
   </properties>
 
-  <!-- Laid out only for who asks for them: -Dit.release=5.4.0, -Dit.ways=all, -Dit.features=all. -->
+  <!-- Laid out only on request: -Dit.ways=all, -Dit.features=all. -->
   <profiles>
     <profile>
       <id>proxy</id>
       <activation><property><name>it.features</name></property></activation>
-      <modules><module>5.5.0-proxy</module></modules>
+      <modules><module>5.5.1-proxy</module></modules>
     </profile>
     <profile>
       <id>4.3.2</id>
       <activation><property><name>it.ways</name></property></activation>
       <modules><module>4.3.2</module></modules>
-    </profile>
-    <profile>
-      <id>5.3.0</id>
-      <activation><property><name>it.release</name><value>5.3.0</value></property></activation>
-      <modules><module>5.3.0</module></modules>
-    </profile>
-    <profile>
-      <id>5.4.0</id>
-      <activation><property><name>it.release</name><value>5.4.0</value></property></activation>
-      <modules><module>5.4.0</module></modules>
     </profile>
   </profiles>
 

@@ -18,7 +18,7 @@ class ProxyIT {
     @Test
     void clientsOfTheProxyFollowTheMaster() throws IOException {
         try (TestCluster cluster = TestCluster.of("proxy")
-                .version("5.5.0-proxy")
+                .version("5.5.1-proxy")
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.spi;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
@@ -98,6 +99,11 @@ public interface BrokerReplica {
      * @return the answer; fails when there is none within the time
      */
     CompletionStage<byte[]> askPeer(String address, byte[] question, long timeoutMs);
+
+    /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */
+    default Optional<BrokerRelease> release() {
+        return Optional.empty();
+    }
 
     /** The results of comparing the replica's log with its master's; empty: it is never compared. From any thread. */
     default Optional<LogComparison> logComparison() {

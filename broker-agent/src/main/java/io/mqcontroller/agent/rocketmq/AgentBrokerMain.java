@@ -1,5 +1,9 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
+import io.mqcontroller.agent.rocketmq.config.TypedValues;
+import io.mqcontroller.agent.rocketmq.config.UncopiedProgress;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.store.BrokerConf;

@@ -5,7 +5,7 @@ import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 
 /** Writes the agent's messages to the broker's own log. */
-final class BrokerLog implements AgentListener {
+public final class BrokerLog implements AgentListener {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     @Override

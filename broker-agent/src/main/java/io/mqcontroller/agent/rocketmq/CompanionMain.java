@@ -7,6 +7,7 @@ import io.mqcontroller.agent.companion.Pulse;
 import io.mqcontroller.agent.companion.Rehearsal;
 import io.mqcontroller.agent.companion.StandstillWatch;
 import io.mqcontroller.agent.core.AddressPlacement;
+import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.HostPort;

@@ -2,6 +2,9 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
+import io.mqcontroller.agent.rocketmq.forwarding.ConsumerRelay;
+import io.mqcontroller.agent.rocketmq.forwarding.SendRelay;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.lang.reflect.Proxy;
 import java.util.List;

@@ -11,7 +11,7 @@ import java.util.Optional;
  * for logs from before there were controllers, which have none; and up to 5.3.3 a slave may not have heard of an epoch
  * under which it holds everything. Where epochs don't settle it, messages are compared.
  */
-final class LogAlignment {
+public final class LogAlignment {
     private static final long NOT_PROVEN = -1;
 
     private final OwnLog mine;
@@ -26,14 +26,14 @@ final class LogAlignment {
      * @param epochs the log's epochs then
      * @param known whether the master once had all of this log, so that nothing is lost by what is cut off
      */
-    record Plan(long logEnd, long keep, List<Start> epochs, boolean known) {
-        boolean cuts() {
+    public record Plan(long logEnd, long keep, List<Start> epochs, boolean known) {
+        public boolean cuts() {
             return keep < logEnd;
         }
     }
 
     /** Thrown when the master can't give this slave what it lacks; the message says what to do. */
-    static final class ImpossibleException extends Exception {
+    public static final class ImpossibleException extends Exception {
         private static final long serialVersionUID = 1;
 
         ImpossibleException(String message) {
@@ -41,7 +41,7 @@ final class LogAlignment {
         }
     }
 
-    LogAlignment(OwnLog mine, List<Start> myEpochs, MasterLog master) {
+    public LogAlignment(OwnLog mine, List<Start> myEpochs, MasterLog master) {
         this.mine = mine;
         this.myEpochs = myEpochs;
         this.master = master;
@@ -51,7 +51,7 @@ final class LogAlignment {
      * @return empty if the other broker is no master. It may have been master, and have lost messages since that only
      *     this log has: before there is another master they must not be cut off
      */
-    Optional<Plan> plan() throws IOException, InterruptedException, ImpossibleException {
+    public Optional<Plan> plan() throws IOException, InterruptedException, ImpossibleException {
         Plan plan = planAgainstLog();
         return master.leads() ? Optional.of(plan) : Optional.empty();
     }
@@ -87,7 +87,7 @@ final class LogAlignment {
     }
 
     /** Whether the log holds, or held, messages from before there were controllers. */
-    static boolean isOld(List<Start> epochs) {
+    public static boolean isOld(List<Start> epochs) {
         return epochs.isEmpty()
                 || epochs.get(0).epoch() == EpochHistory.BEFORE_CONTROLLERS
                 || epochs.get(0).offset() > 0;

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.rocketmq.replication.SlaveLogPreparation;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import org.apache.rocketmq.store.CommitLog;

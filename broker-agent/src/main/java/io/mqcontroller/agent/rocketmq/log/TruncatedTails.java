@@ -23,7 +23,7 @@ import org.apache.rocketmq.store.logfile.MappedFile;
  * may hold the only copy of something that was acknowledged without waiting for other replicas. A file is named after
  * the offset of its first byte.
  */
-final class TruncatedTails {
+public final class TruncatedTails {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final int PIECE_BYTES = 1 << 20;
     private static final DateTimeFormatter TIME =
@@ -34,7 +34,7 @@ final class TruncatedTails {
     private final Path folder;
     private volatile String kept = "";
 
-    TruncatedTails(DefaultMessageStore store) {
+    public TruncatedTails(DefaultMessageStore store) {
         this.store = store;
         log = new LogRanges(store);
         folder = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), "cut-off");
@@ -42,7 +42,7 @@ final class TruncatedTails {
     }
 
     /** Describes, for people, what is kept, and where; empty: nothing is. */
-    Optional<String> kept() {
+    public Optional<String> kept() {
         return kept.isEmpty() ? Optional.empty() : Optional.of(kept);
     }
 
@@ -50,7 +50,7 @@ final class TruncatedTails {
      * @return the folder that has the log from there to its end now
      * @throws IOException if it could not be kept whole, as for want of room
      */
-    Path keep(long from, Instant now) throws IOException {
+    public Path keep(long from, Instant now) throws IOException {
         removeExpired(now);
         Path tail = folder.resolve(TIME.format(now) + "-from-" + from);
         Files.createDirectories(tail);
@@ -88,7 +88,7 @@ final class TruncatedTails {
     }
 
     /** Removes ends that are older than the store keeps messages. */
-    void removeExpired(Instant now) {
+    public void removeExpired(Instant now) {
         Instant oldest =
                 now.minus(Duration.ofHours(store.getMessageStoreConfig().getFileReservedTime()));
         try {

@@ -1,0 +1,49 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.common.ServiceThread;
+import org.apache.rocketmq.store.DefaultMessageStore;
+
+/**
+ * Ends the thread that builds a store's queues. RocketMQ waits for it to reach the end of the log: 5 s in vain if half a message is there,
+ * and in 5.3.2 and 5.3.3 90 s, with one core busy, if a part is not confirmed. So the thread is told that it has reached the end.
+ */
+public final class DispatcherStop {
+    private static final long LOOK_NANOS = 1_000_000;
+    /** For about as long as RocketMQ itself waits for a thread. */
+    private static final int MAX_LOOKS = 90_000;
+
+    private DispatcherStop() {}
+
+    /** Leaves the store with the belief that all of its log is in the queues. Nothing may be confirmed meanwhile. */
+    public static void atOnce(DefaultMessageStore store) {
+        ServiceThread dispatcher = StoreInternals.dispatcher(store);
+        dispatcher.makeStop();
+        // Until it has ended: it may be at work, and overwrite what it was told.
+        for (int i = 0; i < MAX_LOOKS && isAlive(dispatcher); i++) {
+            StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+        StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
+    }
+
+    /** For a store that closes, and replicates no more. It counts as closed in order only if its queues end at the confirm offset. */
+    public static void atConfirmOffset(DefaultMessageStore store) {
+        if (store.getMaxPhyOffset() <= store.getConfirmOffset()) {
+            return;
+        }
+        ServiceThread dispatcher = StoreInternals.dispatcher(store);
+        dispatcher.makeStop();
+        for (int i = 0; i < MAX_LOOKS && isAlive(dispatcher) && store.dispatchBehindBytes() > 0; i++) {
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+        long reached = store.getReputFromOffset();
+        atOnce(store);
+        StoreInternals.dispatchFrom(store, reached);
+    }
+
+    private static boolean isAlive(ServiceThread dispatcher) {
+        Thread thread = StoreInternals.threadOf(dispatcher);
+        return thread != null && thread.isAlive();
+    }
+}

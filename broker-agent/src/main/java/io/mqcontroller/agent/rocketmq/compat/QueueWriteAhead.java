@@ -1,0 +1,93 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import static org.apache.rocketmq.store.ConsumeQueue.CQ_STORE_UNIT_SIZE;
+import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.common.MQVersion;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+import org.apache.rocketmq.store.CommitLogDispatcher;
+import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.logfile.MappedFile;
+
+/**
+ * Writes a message's entry into its queue's file before RocketMQ does, and holds up all queues for as long as that fails. RocketMQ goes on
+ * without an entry that the disk does not take. Up to 5.3 the queue grows by zeros, which consumers skip, and their offsets reach the next
+ * master. Later releases give the place to the next message, and the queue is out of step with those of other replicas for good. To look
+ * at the entry afterwards would be too late: a consumer may have been there first.
+ */
+public final class QueueWriteAhead implements CommitLogDispatcher {
+    /** Later releases stand still on a disk that has failed, and a full one refuses only new pages: they are spared the other writes. */
+    private static final boolean EVERY_ENTRY = MQVersion.CURRENT_VERSION <= MQVersion.Version.V5_3_9.ordinal();
+
+    /** RocketMQ logs the failure and tries the message again at once. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final DefaultMessageStore store;
+
+    private QueueWriteAhead(DefaultMessageStore store) {
+        this.store = store;
+    }
+
+    /** Before the store is loaded. */
+    public static void addTo(DefaultMessageStore store) {
+        store.getDispatcherList().addFirst(new QueueWriteAhead(store));
+    }
+
+    @Override
+    public void dispatch(DispatchRequest message) {
+        if (getsEntry(message)
+                && (EVERY_ENTRY || beginsPage(message))
+                && store.findConsumeQueue(message.getTopic(), message.getQueueId()) instanceof ConsumeQueue queue
+                && isNextIn(queue, message)) {
+            write(queue, message);
+        }
+    }
+
+    private static boolean getsEntry(DispatchRequest message) {
+        int type = MessageSysFlag.getTransactionValue(message.getSysFlag());
+        return type == MessageSysFlag.TRANSACTION_NOT_TYPE || type == MessageSysFlag.TRANSACTION_COMMIT_TYPE;
+    }
+
+    private boolean beginsPage(DispatchRequest message) {
+        int fileBytes = store.getMessageStoreConfig().getMappedFileSizeConsumeQueue();
+        long lastByte = message.getConsumeQueueOffset() * CQ_STORE_UNIT_SIZE % fileBytes + CQ_STORE_UNIT_SIZE - 1;
+        return lastByte % OS_PAGE_SIZE < CQ_STORE_UNIT_SIZE;
+    }
+
+    /** An entry that RocketMQ does not write as well would lie behind the queue's end, where the next start finds it. */
+    private static boolean isNextIn(ConsumeQueue queue, DispatchRequest message) {
+        return message.getConsumeQueueOffset() == queue.getMaxOffsetInQueue()
+                && message.getCommitLogOffset() >= queue.getMaxPhysicOffset();
+    }
+
+    private static void write(ConsumeQueue queue, DispatchRequest message) {
+        ByteBuffer entry = ByteBuffer.allocate(CQ_STORE_UNIT_SIZE)
+                .putLong(message.getCommitLogOffset())
+                .putInt(message.getMsgSize())
+                .putLong(message.getTagsCode())
+                .flip();
+        try {
+            // Begins a new file if need be.
+            MappedFile file = StoreInternals.filesOf(queue).orElseThrow().getLastMappedFile(0);
+            if (file == null) {
+                throw new IOException("its next file can't be made");
+            }
+            while (entry.hasRemaining()) {
+                file.getFileChannel().write(entry, file.getWrotePosition() + entry.position());
+            }
+        } catch (IOException e) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            throw new UncheckedIOException(
+                    "agent: queue " + queue.getQueueId() + " of " + queue.getTopic()
+                            + " can't be written; consumers get nothing new from this broker until its disk takes writes",
+                    e);
+        }
+    }
+}

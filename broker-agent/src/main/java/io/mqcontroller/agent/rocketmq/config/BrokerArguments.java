@@ -1,0 +1,78 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Arguments of {@code mqbroker}, in all forms in which RocketMQ's own launcher takes them: {@code -c FILE}, {@code -cFILE},
+ * {@code --configFile FILE}, {@code --configFile=FILE}.
+ *
+ * @param nameServers wins over the file's; empty: not given
+ * @param print which keys to print instead of starting; empty: none
+ * @param proxy {@code --enable-proxy}: whether a proxy runs in the same process
+ * @param proxyFile {@code -pc}: its configuration; empty: the installation's
+ */
+public record BrokerArguments(
+        Path file, String nameServers, Optional<Print> print, boolean proxy, Optional<Path> proxyFile) {
+    static final String USAGE =
+            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m]; -p prints all keys as the"
+                    + " broker would have them, -m the important ones";
+
+    public enum Print {
+        ALL,
+        IMPORTANT
+    }
+
+    /** @throws IllegalArgumentException that says what is wrong with them */
+    public static BrokerArguments parse(String... args) {
+        Deque<String> left = new ArrayDeque<>(List.of(args));
+        Path file = null;
+        String nameServers = "";
+        Print print = null;
+        boolean proxy = false;
+        Path proxyFile = null;
+        while (!left.isEmpty()) {
+            String option = left.pop();
+            Optional<String> givenProxyFile = value(option, "-pc", "--proxyConfigPath", left);
+            Optional<String> givenFile = value(option, "-c", "--configFile", left);
+            Optional<String> givenServers = value(option, "-n", "--namesrvAddr", left);
+            if (givenProxyFile.isPresent()) {
+                proxyFile = Path.of(givenProxyFile.get()).toAbsolutePath();
+            } else if (givenFile.isPresent()) {
+                file = Path.of(givenFile.get()).toAbsolutePath();
+            } else if (givenServers.isPresent()) {
+                nameServers = givenServers.get();
+            } else if (option.equals("-p") || option.equals("--printConfigItem")) {
+                print = Print.ALL;
+            } else if (option.equals("-m") || option.equals("--printImportantConfig")) {
+                print = Print.IMPORTANT;
+            } else if (option.equals("--enable-proxy")) {
+                proxy = true;
+            } else {
+                throw new IllegalArgumentException(option + " is no option of mqbroker\n" + USAGE);
+            }
+        }
+        if (file == null) {
+            throw new IllegalArgumentException(USAGE);
+        }
+        return new BrokerArguments(
+                file, nameServers, Optional.ofNullable(print), proxy, Optional.ofNullable(proxyFile));
+    }
+
+    private static Optional<String> value(String option, String letter, String name, Deque<String> left) {
+        if (option.equals(letter) || option.equals(name)) {
+            if (left.isEmpty()) {
+                throw new IllegalArgumentException(option + " has no value\n" + USAGE);
+            }
+            return Optional.of(left.pop());
+        } else if (option.startsWith(name + "=")) {
+            return Optional.of(option.substring(name.length() + 1));
+        } else if (option.startsWith(letter) && !option.startsWith("--")) {
+            return Optional.of(option.substring(letter.length()));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,108 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeSet;
+
+/**
+ * Finds values of {@code broker.conf} that RocketMQ can't read: it keeps its default then, without a word, so that a
+ * broker that should sync each message does not.
+ */
+public final class TypedValues {
+    private TypedValues() {}
+
+    /**
+     * Spells names of choices as RocketMQ does, and tells what is no number or truth value.
+     *
+     * @param parts RocketMQ's configuration, with its defaults
+     * @return a line for each value that counts otherwise than it is written
+     */
+    public static List<String> settle(Properties conf, List<Object> parts) {
+        List<String> notices = new ArrayList<>();
+        for (String key : new TreeSet<>(conf.stringPropertyNames())) {
+            for (Object part : parts) {
+                getter(part, key)
+                        .flatMap(getter -> settle(conf, key, part, getter))
+                        .ifPresent(notices::add);
+            }
+        }
+        return notices;
+    }
+
+    private static Optional<String> settle(Properties conf, String key, Object part, Method getter) {
+        String written = conf.getProperty(key);
+        if (written.isEmpty() || isReadable(written, getter.getReturnType())) {
+            return Optional.empty();
+        }
+        Object[] choices = getter.getReturnType().getEnumConstants();
+        if (choices != null) {
+            for (Object choice : choices) {
+                if (letters(choice.toString()).equals(letters(written))) {
+                    conf.setProperty(key, choice.toString());
+                    return Optional.of(key + "=" + written + " counts as " + choice
+                            + "; RocketMQ's own broker passes over it, as it wants exactly that name");
+                }
+            }
+        }
+        return Optional.of(key + "=" + written + " does not count, as in RocketMQ: it is no "
+                + (choices == null ? kind(getter.getReturnType()) : "one of " + Arrays.toString(choices)) + ". "
+                + byDefault(part, getter) + " counts");
+    }
+
+    private static boolean isReadable(String written, Class<?> type) {
+        try {
+            if (type == int.class) {
+                Integer.parseInt(written);
+            } else if (type == long.class) {
+                Long.parseLong(written);
+            } else if (type == double.class || type == float.class) {
+                Double.parseDouble(written);
+            } else if (type == boolean.class) {
+                return written.equalsIgnoreCase("true") || written.equalsIgnoreCase("false");
+            } else if (type.isEnum()) {
+                return Arrays.stream(type.getEnumConstants())
+                        .anyMatch(choice -> choice.toString().equals(written));
+            }
+            return true;
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
+    private static String kind(Class<?> type) {
+        if (type == boolean.class) {
+            return "true or false";
+        }
+        return type == int.class || type == long.class ? "whole number within the bounds" : "number";
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+
+    private static Object byDefault(Object part, Method getter) {
+        try {
+            // RocketMQ reads whatever is not "true" as false, also where true is the default.
+            return getter.getReturnType() == boolean.class ? false : getter.invoke(part);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(getter + " can't be called", e);
+        }
+    }
+
+    private static Optional<Method> getter(Object part, String key) {
+        if (key.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = key.substring(0, 1).toUpperCase(Locale.ROOT) + key.substring(1);
+        return Arrays.stream(part.getClass().getMethods())
+                .filter(method -> method.getParameterCount() == 0
+                        && (method.getName().equals("get" + name)
+                                || method.getName().equals("is" + name)))
+                .findFirst();
+    }
+}

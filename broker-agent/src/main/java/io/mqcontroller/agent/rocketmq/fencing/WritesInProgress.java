@@ -1,0 +1,70 @@
+package io.mqcontroller.agent.rocketmq.fencing;
+
+import io.mqcontroller.agent.spi.WritePermit;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Counts the writes between the check of the permit and the append. A thread that has passed the check may be held up
+ * there and append when the broker copies the log of another master already, which would put a message into the copy
+ * that no other replica has.
+ */
+public final class WritesInProgress {
+    private final WritePermit permit;
+    private final AtomicInteger running = new AtomicInteger();
+    private final ThreadLocal<Boolean> begunHere = ThreadLocal.withInitial(() -> false);
+
+    public WritesInProgress(WritePermit permit) {
+        this.permit = permit;
+    }
+
+    /** Counts a write and returns its ticket; {@link #end} must follow, whatever the ticket. */
+    public long begin() {
+        // Counted before the check: a thread that revokes the permit and then sees no write running knows that none
+        // will append.
+        running.incrementAndGet();
+        long ticket = permit.enter();
+        begunHere.set(ticket != WritePermit.REFUSED);
+        return ticket;
+    }
+
+    public void end() {
+        begunHere.remove();
+        running.decrementAndGet();
+    }
+
+    /** Whether this thread is storing what a client has sent. */
+    boolean hasBegunHere() {
+        return begunHere.get();
+    }
+
+    /** Whether a write that comes now would get a ticket. */
+    boolean mayBegin() {
+        return permit.enter() != WritePermit.REFUSED;
+    }
+
+    /**
+     * Whether this thread may append: while writes are paused, those that have begun may end, and the broker's own
+     * writes wait.
+     */
+    boolean mayAppend() {
+        return begunHere.get() ? permit.mayAppend() : mayBegin();
+    }
+
+    boolean mayAcknowledge(long ticket) {
+        return permit.holds(ticket);
+    }
+
+    /** Waits until no write is running that saw the permit before it was revoked; false when the time is over. */
+    public boolean awaitNone(long withinMs) {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs);
+        while (running.get() > 0) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(100_000);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,88 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import org.apache.rocketmq.common.Pair;
+import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+
+/**
+ * Puts the agent between a broker's ports and what RocketMQ does with clients' requests: writes need a permit, and
+ * consumers a broker that is not stale.
+ */
+public final class ClientRequests {
+    private static final int[] SEND_CODES = {
+        RequestCode.SEND_MESSAGE,
+        RequestCode.SEND_MESSAGE_V2,
+        RequestCode.SEND_BATCH_MESSAGE,
+        RequestCode.CONSUMER_SEND_MSG_BACK
+    };
+    /** Not in RocketMQ 5.3.0. */
+    private static final int RECALL_MESSAGE = 370;
+    /**
+     * Request codes, besides sends, whose processors store what a client sends and answer from the same call. Not every
+     * release knows all of them.
+     */
+    private static final int[] OTHER_WRITE_CODES = {
+        RequestCode.END_TRANSACTION, RequestCode.SEND_REPLY_MESSAGE, RequestCode.SEND_REPLY_MESSAGE_V2, RECALL_MESSAGE
+    };
+
+    private static final int FORWARDING_THREADS = 8;
+
+    private ClientRequests() {}
+
+    /**
+     * @param sends in the place of RocketMQ's processor
+     * @param writes puts one before RocketMQ's
+     * @param offsets likewise
+     * @param reads likewise
+     */
+    public static void take(
+            RemotingServer server,
+            NettyRequestProcessor sends,
+            UnaryOperator<NettyRequestProcessor> writes,
+            UnaryOperator<NettyRequestProcessor> offsets,
+            UnaryOperator<NettyRequestProcessor> reads) {
+        replace(server, SEND_CODES, stock -> sends, UnaryOperator.identity());
+        replace(server, OTHER_WRITE_CODES, writes, UnaryOperator.identity());
+        replace(server, OffsetRequestProcessor.CODES, offsets, UnaryOperator.identity());
+        replace(server, ReadRequestProcessor.CODES, reads, UnaryOperator.identity());
+    }
+
+    private static void replace(
+            RemotingServer server,
+            int[] codes,
+            UnaryOperator<NettyRequestProcessor> processor,
+            UnaryOperator<ExecutorService> threads) {
+        for (int code : codes) {
+            Pair<NettyRequestProcessor, ExecutorService> pair = server.getProcessorPair(code);
+            if (pair != null) {
+                server.registerProcessor(code, processor.apply(pair.getObject1()), threads.apply(pair.getObject2()));
+            }
+        }
+    }
+
+    /**
+     * Has them served by threads that outlive the store, with which RocketMQ ends those of all processors.
+     *
+     * @param consumers what consumers ask meanwhile
+     * @return the threads
+     */
+    public static ExecutorService forwardAll(List<RemotingServer> servers, ConsumerRelay consumers) {
+        ExecutorService forwarding =
+                Executors.newFixedThreadPool(FORWARDING_THREADS, BrokerAgent.daemons("mqagent-forwarding"));
+        for (RemotingServer server : servers) {
+            for (int[] codes : new int[][] {SEND_CODES, OTHER_WRITE_CODES, OffsetRequestProcessor.CODES}) {
+                replace(server, codes, UnaryOperator.identity(), stock -> forwarding);
+            }
+            for (int code : ConsumerRelay.CODES) {
+                server.registerProcessor(code, consumers, forwarding);
+            }
+        }
+        return forwarding;
+    }
+}

@@ -1,0 +1,195 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.CopyCheck;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.common.utils.NetworkUtil;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+
+/**
+ * RocketMQ's client that copies the master's log, made to begin at once, to confirm only what is whole and, with {@code SYNC_FLUSH},
+ * synced, and to survive a full disk. The log is mapped into memory: touching a page for which there is no room throws an error that is
+ * no exception, and RocketMQ's thread would end by it, without closing its connection, and never be started again.
+ */
+public class AgentHaClient extends AutoSwitchHAClient {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    /** Time for a master to notice that its disk has failed. From then on it takes nobody out of the SyncStateSet. */
+    private static final long STAYS_CONNECTED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long LOOK_MS = 100;
+
+    private final DefaultMessageStore store;
+    private final EpochFile epochs;
+    private final SlaveLogPreparation preparation;
+    private final StoreReserve reserve;
+    private final BooleanSupplier inSyncStateSet;
+    private HaHandshake handshake;
+    /** Empty before the handshake of a connection is over. */
+    private Optional<CopyCheck> copied = Optional.empty();
+
+    /** Empty then, too, and always without {@code SYNC_FLUSH}. */
+    private Optional<SyncedConfirmations> synced = Optional.empty();
+
+    private long connectedNanos;
+
+    /** Lets a frame go to the master, now or later; false ends the connection. */
+    @FunctionalInterface
+    public interface WriteGate {
+        boolean pass(Confirmation frame) throws IOException;
+    }
+
+    AgentHaClient(
+            AutoSwitchHAService service,
+            DefaultMessageStore store,
+            EpochFile epochs,
+            Long brokerId,
+            SlaveLogPreparation preparation,
+            BooleanSupplier inSyncStateSet)
+            throws IOException {
+        super(service, store, epochs, brokerId);
+        this.store = store;
+        this.epochs = epochs;
+        this.preparation = preparation;
+        this.inSyncStateSet = inSyncStateSet;
+        reserve = new StoreReserve(store);
+    }
+
+    /** Connects only when the log agrees with the master's; if not, this thread tries again later. */
+    @Override
+    public boolean connectMaster() throws IOException {
+        String master = getMasterAddress();
+        boolean known = master != null && !master.isEmpty() && getHaMasterAddress() != null;
+        return known
+                && !reserve.isReached()
+                && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
+                && super.connectMaster();
+    }
+
+    @Override
+    public void init() throws IOException {
+        super.init();
+        StoreInternals.afterEachRead(this, read -> {
+            synced.ifPresent(SyncedConfirmations::release);
+            if (reserve.isReached()) {
+                throw new IllegalStateException("the disk is all but full; copying goes on when there is room");
+            }
+            if (getCurrentState() == HAConnectionState.HANDSHAKE) {
+                HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
+            }
+        });
+        StoreInternals.aroundEachWrite(this, this::pass);
+    }
+
+    private boolean pass(Confirmation frame) throws IOException {
+        return copied.map(this::mayConfirm).orElse(true)
+                && (synced.isPresent() ? synced.get().offer(frame) : frame.send());
+    }
+
+    /**
+     * Cuts off a torn message that has just come. Confirmed, it would be acknowledged; and were this slave elected, its next start would
+     * cut off all that followed. A master that stays goes on without this slave, which then copies the log as it is.
+     */
+    private boolean mayConfirm(CopyCheck check) {
+        if (!inSyncStateSet.getAsBoolean()) {
+            check.skip();
+            return true;
+        }
+        OptionalLong torn = check.firstTorn();
+        if (torn.isPresent()) {
+            LOG.warn(
+                    "agent: the message at {} that came from {} can't be read, and is not taken; has a disk failed, there or here?",
+                    torn.getAsLong(),
+                    getMasterAddress());
+            StoreTruncation.cut(store, torn.getAsLong());
+            stayConnected();
+        }
+        return torn.isEmpty();
+    }
+
+    private void stayConnected() {
+        long beganNanos = System.nanoTime();
+        while (!isStopped()
+                && inSyncStateSet.getAsBoolean()
+                && System.nanoTime() - beganNanos < STAYS_CONNECTED_NANOS) {
+            waitForRunning(LOOK_MS);
+        }
+    }
+
+    /** RocketMQ ends a silent connection only after its handshake. What is thrown ends this one. */
+    private void giveUpIfOverdue() {
+        long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connectedNanos);
+        if (waitedMs > store.getMessageStoreConfig().getHaHousekeepingInterval()) {
+            throw new IllegalStateException(
+                    getHaMasterAddress() + " has not answered the handshake for " + waitedMs + " ms; connecting anew");
+        }
+    }
+
+    /** Cuts the log where RocketMQ is about to, which then finds nothing to cut. What is thrown ends the connection. */
+    private void onHandshake(HaHandshake master) {
+        handshake = master;
+        long end = store.getMaxPhyOffset();
+        long keep =
+                epochs.agreesUntil(end, master).filter(store::isOffsetAligned).orElse(end);
+        StoreTruncation.cut(store, keep);
+    }
+
+    /**
+     * Tells the master at once from where on to send. RocketMQ does so only with the next heartbeat, up to a second
+     * later, and by then a slave whose connection was broken for a moment has left the SyncStateSet.
+     */
+    @Override
+    public void changeCurrentState(HAConnectionState state) {
+        super.changeCurrentState(state);
+        if (state == HAConnectionState.HANDSHAKE) {
+            connectedNanos = System.nanoTime();
+            copied = Optional.empty();
+            synced = Optional.empty();
+        } else if (state == HAConnectionState.TRANSFER) {
+            if (store.isSyncDiskFlush()) {
+                LogRanges log = new LogRanges(store);
+                synced = Optional.of(new SyncedConfirmations(log.surelySyncedUntil(), log::end, log::sync));
+            }
+            // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
+            epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
+            copied = Optional.of(new CopyCheck(store));
+            StoreInternals.forgetReceivedEpoch(this);
+            StoreInternals.makeReportDue(this);
+        }
+    }
+
+    private boolean replicates() {
+        SocketAddress address = NetworkUtil.string2SocketAddress(getHaMasterAddress());
+        try (SocketChannel channel = RemotingHelper.connect(address, 500)) {
+            return channel != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void run() {
+        while (!isStopped()) {
+            try {
+                super.run();
+            } catch (InternalError noRoom) {
+                LOG.warn("agent: the log could not be read or written; copying begins anew", noRoom);
+                closeMasterAndWait();
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogTail;
+import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.rocketmq.common.MQVersion;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.ha.HAConnection;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Apache's replication service ({@code AutoSwitchHAService}), with the SyncStateSet that the agent gives it and no
+ * other. Apache's own service takes a slave out of the set when its connection ends, before any controller has agreed
+ * (5.5), or when the master is told to become a slave; a write that waits for that slave is then acknowledged, and lost
+ * if the slave is elected. Here only {@link #setSyncStateSet} changes it.
+ */
+public final class ConfirmedHaService extends AutoSwitchHAService {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    private final Runnable progressed;
+    private volatile Set<Long> members = Set.of();
+    private final Function<String, MasterLog> replicaLogs;
+    private final BooleanSupplier inSyncStateSet;
+    private EpochFile epochs;
+    private SlaveLogPreparation preparation;
+
+    /**
+     * @param progressed called when a slave has caught up or has gone; must not block
+     * @param replicaLogs the log of the replica with this address
+     * @param inSyncStateSet whether this broker is, as far as it knows; must not block
+     */
+    public ConfirmedHaService(
+            Runnable progressed, Function<String, MasterLog> replicaLogs, BooleanSupplier inSyncStateSet) {
+        this.inSyncStateSet = inSyncStateSet;
+        this.progressed = progressed;
+        this.replicaLogs = replicaLogs;
+    }
+
+    @Override
+    public void init(DefaultMessageStore store) throws IOException {
+        StoreInternals.replaceConnections(this);
+        super.init(store);
+        // The load has cut what pointed behind the log, and nothing runs yet.
+        StoreTruncation.eraseBehindQueues(store);
+        epochs = new EpochFile(store.getMessageStoreConfig().getStorePathEpochFile());
+        epochs.initCacheFromFile();
+        StoreInternals.replaceEpochFile(this, epochs);
+        preparation = new SlaveLogPreparation(store, epochs, replicaLogs, StoreTruncation::cut);
+    }
+
+    /** Why this slave's log can't be made to agree with its master's; empty when it can. */
+    public Optional<String> logProblem() {
+        return preparation.problem();
+    }
+
+    /** Describes, for people, what was cut off this replica's log, and where it is kept; empty: nothing is kept. */
+    public Optional<String> cutOff() {
+        return preparation.cutOff();
+    }
+
+    /** Removes parts of the log that were cut off long ago. */
+    public void removeExpiredTails() {
+        preparation.removeExpiredTails();
+    }
+
+    /**
+     * Becomes master. Messages from before there were controllers get an epoch, too: slaves are sent nothing that has
+     * none.
+     */
+    @Override
+    public boolean changeToMaster(int masterEpoch) throws RocksDBException {
+        DefaultMessageStore store = getDefaultMessageStore();
+        epochs.coverFrom(store.getMinPhyOffset(), store.getMaxPhyOffset());
+        return super.changeToMaster(masterEpoch);
+    }
+
+    /**
+     * Stays master under a new epoch. If nothing was written under the last epoch, its entry becomes the new epoch's:
+     * slaves are being sent that entry, so it stays.
+     */
+    @Override
+    public boolean changeToMasterWhenLastRoleIsMaster(int masterEpoch) {
+        // Up to 5.3.3 a connection sends on under the epoch with which it began; a slave without an agent would later
+        // cut off what it got. And no connection can send under an epoch that is forgotten.
+        if (MQVersion.CURRENT_VERSION < MQVersion.Version.V5_3_4.ordinal() || epochs.isFull()) {
+            destroyConnections();
+        }
+        DefaultMessageStore store = getDefaultMessageStore();
+        if (masterEpoch > epochs.lastEpoch() && epochs.isLastEmpty(store.getMaxPhyOffset())) {
+            store.setStateMachineVersion(masterEpoch);
+            return true;
+        }
+        return super.changeToMasterWhenLastRoleIsMaster(masterEpoch);
+    }
+
+    /** Becomes slave, with a client of the agent's: RocketMQ makes its own client only where there is none. */
+    @Override
+    public boolean changeToSlave(String masterAddress, int masterEpoch, Long slaveId) {
+        if (getHAClient() == null) {
+            try {
+                StoreInternals.replaceClient(
+                        this,
+                        new AgentHaClient(
+                                this, getDefaultMessageStore(), epochs, slaveId, preparation, inSyncStateSet));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return super.changeToSlave(masterAddress, masterEpoch, slaveId);
+    }
+
+    /**
+     * Cuts off half a message, before this broker leads or connects; as RocketMQ does, but by {@link StoreTruncation}.
+     *
+     * @return where the log ends now; -1 if it was not looked at
+     */
+    @Override
+    public long truncateInvalidMsg() {
+        DefaultMessageStore store = getDefaultMessageStore();
+        if (store.dispatchBehindBytes() <= 0 && store.getReputFromOffset() <= store.getMaxPhyOffset()) {
+            return -1;
+        }
+        LogTail.halfMessage(store).ifPresent(begin -> StoreTruncation.cut(store, begin));
+        return store.getMaxPhyOffset();
+    }
+
+    /** The store calls this when it closes, right before it waits for the thread that builds its queues. */
+    @Override
+    public void shutdown() {
+        super.shutdown();
+        DispatcherStop.atConfirmOffset(getDefaultMessageStore());
+    }
+
+    @Override
+    public synchronized void setSyncStateSet(Set<Long> confirmed) {
+        members = Set.copyOf(confirmed);
+        super.setSyncStateSet(confirmed);
+    }
+
+    /**
+     * Removes a connection, and nothing else. Apache's method (5.4 and later) also forgets the slave as a member of the
+     * set. When the slave was back, its acknowledgements would no longer move the confirm offset, and consumers would
+     * get nothing new.
+     */
+    @Override
+    public void removeConnection(HAConnection connection) {
+        super.removeConnection(connection);
+        if (!getDefaultMessageStore().isShutdown()) {
+            restoreMembers();
+        }
+    }
+
+    private synchronized void restoreMembers() {
+        super.setSyncStateSet(members);
+    }
+
+    /**
+     * The newest connection of each slave. RocketMQ counts each as a replica that has confirmed a message, and a broken
+     * connection may still stand beside the one that replaced it: a message would be acknowledged though another slave
+     * lacks it.
+     */
+    @Override
+    public List<HAConnection> getConnectionList() {
+        Map<Long, HAConnection> newest = new LinkedHashMap<>();
+        synchronized (connectionList) {
+            connectionList.forEach(
+                    connection -> newest.put(((AutoSwitchHAConnection) connection).getSlaveId(), connection));
+        }
+        return List.copyOf(newest.values());
+    }
+
+    /**
+     * Disconnects slaves whose next message has expired before it was copied: RocketMQ would wait for ever. Connected
+     * anew, such a slave begins at the first message that exists.
+     */
+    public void disconnectOvertakenSlaves() {
+        long begin = getDefaultMessageStore().getMinPhyOffset();
+        for (HAConnection connection : getConnectionList()) {
+            long next = connection.getTransferFromWhere();
+            if (next >= 0 && next < begin) {
+                LOG.warn(
+                        "agent: the log begins at {} now, and {} was to get {} next",
+                        begin,
+                        connection.getClientAddress(),
+                        next);
+                connection.close();
+            }
+        }
+    }
+
+    @Override
+    public Set<Long> getSyncStateSet() {
+        return new HashSet<>(members);
+    }
+
+    @Override
+    public Set<Long> getLocalSyncStateSet() {
+        return new HashSet<>(members);
+    }
+
+    @Override
+    public int inSyncReplicasNums(long masterPutWhere) {
+        return members.size();
+    }
+
+    /**
+     * Takes the set that Apache's broker would propose to its controller. The agent has rules of its own, and only
+     * looks at its slaves sooner.
+     */
+    @Override
+    public void notifySyncStateSetChanged(Set<Long> proposed) {
+        progressed.run();
+    }
+}

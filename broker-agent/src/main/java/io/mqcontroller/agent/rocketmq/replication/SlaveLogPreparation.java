@@ -1,0 +1,219 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.rocketmq.log.LogAlignment;
+import io.mqcontroller.agent.rocketmq.log.LogAlignment.ImpossibleException;
+import io.mqcontroller.agent.rocketmq.log.LogAlignment.Plan;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
+import io.mqcontroller.agent.rocketmq.log.TruncatedTails;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.remoting.protocol.EpochEntry;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
+
+/**
+ * Makes a slave's log agree with its master's, each time before copying begins. RocketMQ's copying thread calls it, and
+ * must not wait long: a change of the role waits for that thread. So the master is asked from a thread of its own.
+ */
+public final class SlaveLogPreparation {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    /**
+     * How long to wait for an answer of the master: without this wait copying would begin a fifth of a second later,
+     * even if the master answers at once.
+     */
+    private static final long WAIT_MS = 50;
+
+    /** A broker that starts takes less between opening its port for replication and that for clients. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    private final DefaultMessageStore store;
+    private final EpochFileCache epochs;
+    private final Function<String, MasterLog> masters;
+    private final Truncation truncation;
+    private final LogRanges log;
+    private final TruncatedTails tails;
+    private volatile String problem = "";
+    private String complaint = "";
+    /** The last question got no answer at all. */
+    private boolean unanswered;
+    /** Since when the master replicates without answering. */
+    private Optional<Instant> silentSince = Optional.empty();
+
+    private String master;
+    private FutureTask<Optional<Plan>> planning;
+
+    /** Cuts the store's log and all that is built from it. */
+    @FunctionalInterface
+    public interface Truncation {
+        void cut(DefaultMessageStore store, long end) throws Exception;
+    }
+
+    /** @param masters the log of the replica with this address */
+    public SlaveLogPreparation(
+            DefaultMessageStore store,
+            EpochFileCache epochs,
+            Function<String, MasterLog> masters,
+            Truncation truncation) {
+        this.store = store;
+        this.epochs = epochs;
+        this.masters = masters;
+        this.truncation = truncation;
+        log = new LogRanges(store);
+        tails = new TruncatedTails(store);
+    }
+
+    /** Why this log can't be made to agree with the master's; empty when it can. */
+    public Optional<String> problem() {
+        return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
+    }
+
+    /** Describes, for people, what was cut off this log, and where it is kept; empty: nothing is kept. */
+    public Optional<String> cutOff() {
+        return tails.kept();
+    }
+
+    /** Removes parts that were cut off longer ago than the store keeps messages. */
+    public void removeExpiredTails() {
+        tails.removeExpired(Instant.now());
+    }
+
+    /** Whether copying may begin now. If not, call it again soon; what it found out before is used then. */
+    public boolean prepare(String masterAddress) {
+        if (planning == null || !masterAddress.equals(master)) {
+            plan(masterAddress);
+        }
+        try {
+            Optional<Plan> plan = planning.get(WAIT_MS, TimeUnit.MILLISECONDS);
+            planning = null;
+            silentSince = Optional.empty();
+            if (plan.isEmpty() || plan.get().logEnd() != log.end()) {
+                return false;
+            }
+            carryOut(plan.get());
+            problem = "";
+            complaint = "";
+            return true;
+        } catch (TimeoutException notYet) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException e) {
+            planning = null;
+            complain(e.getCause());
+            return false;
+        } catch (Exception e) {
+            complain(e);
+            return false;
+        }
+    }
+
+    /**
+     * Whether copying has to begin by RocketMQ's own comparison of epochs: the master replicates, but has not answered
+     * for long, as behind a firewall that lets only one of its ports through. A log from before there were controllers
+     * can't be compared that way.
+     *
+     * @param replicates whether the master's port for replication is open; while a broker starts, it alone is
+     */
+    public boolean mustGoByEpochs(BooleanSupplier replicates) {
+        if (!unanswered) {
+            return false;
+        }
+        unanswered = false;
+        if (!replicates.getAsBoolean()) {
+            silentSince = Optional.empty();
+            return false;
+        }
+        Instant now = Instant.now();
+        silentSince = silentSince.or(() -> Optional.of(now));
+        boolean silentForLong = silentSince.get().plus(SILENCE).isBefore(now);
+        return silentForLong && (log.end() == 0 || !LogAlignment.isOld(starts(epochs.getAllEntries())));
+    }
+
+    private void plan(String masterAddress) {
+        if (!masterAddress.equals(master)) {
+            silentSince = Optional.empty();
+        }
+        if (planning != null) {
+            planning.cancel(true);
+        }
+        master = masterAddress;
+        LogAlignment alignment = new LogAlignment(log, starts(epochs.getAllEntries()), masters.apply(masterAddress));
+        planning = new FutureTask<>(alignment::plan);
+        Thread thread = new Thread(planning, "mqagent-align-log");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /**
+     * The log is cut first: after a crash in between, epochs that begin behind its end are forgotten at the next start.
+     */
+    private void carryOut(Plan plan) throws Exception {
+        if (plan.cuts()) {
+            if (plan.known()) {
+                LOG.warn(
+                        "agent: what follows the end of the log, {}, has expired on the master {}; copying begins anew",
+                        plan.logEnd(),
+                        master);
+            } else {
+                LOG.warn(
+                        "agent: the log agrees with that of the master {} up to {} and ends there now; the rest, up to"
+                                + " {}, is kept in {}",
+                        master,
+                        plan.keep(),
+                        plan.logEnd(),
+                        tails.keep(plan.keep(), Instant.now()));
+            }
+            truncation.cut(store, plan.keep());
+            if (plan.keep() == 0) {
+                removeEmptyFile();
+            }
+        }
+        if (!plan.epochs().equals(starts(epochs.getAllEntries()))) {
+            epochs.initCacheFromEntries(plan.epochs().stream()
+                    .map(start -> new EpochEntry(start.epoch(), start.offset()))
+                    .toList());
+        }
+    }
+
+    /** RocketMQ would append to it, wherever the master's log begins. */
+    private void removeEmptyFile() {
+        while (store.getCommitLog().getMappedFileQueue().getLastMappedFile() != null) {
+            store.getCommitLog().getMappedFileQueue().deleteLastMappedFile();
+        }
+    }
+
+    private void complain(Throwable cause) {
+        String why = cause instanceof ImpossibleException || cause instanceof IOException
+                ? cause.getMessage()
+                : cause.toString();
+        // While no master answers there is no log to agree with, and this replica may be elected.
+        unanswered = cause instanceof IOException && !(cause instanceof RefusedException);
+        problem = unanswered ? "" : why;
+        if (!why.equals(complaint)) {
+            complaint = why;
+            LOG.warn("agent: the log can't be made to agree with that of the master " + master + ": " + why, cause);
+        }
+    }
+
+    private static List<EpochHistory.Start> starts(List<EpochEntry> entries) {
+        return entries.stream()
+                .map(entry -> new EpochHistory.Start(entry.getEpoch(), entry.getStartOffset()))
+                .toList();
+    }
+}

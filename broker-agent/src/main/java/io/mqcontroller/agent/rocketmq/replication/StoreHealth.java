@@ -1,0 +1,91 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.rocketmq.store.MessageStore;
+import org.apache.rocketmq.store.RunningFlags;
+
+/**
+ * Checks whether a store would take a master's writes: the disk must take a byte, and RocketMQ must not have stopped
+ * taking messages of its own accord, as it does long before the last byte is used. A slave with a problem copies on,
+ * up to the {@link StoreReserve}, and stays in the SyncStateSet.
+ */
+public final class StoreHealth {
+    private final Path folder;
+    private final Supplier<RunningFlags> flags;
+    private final BooleanSupplier nearlyFull;
+    private volatile boolean tookLastProbe = true;
+
+    StoreHealth(Path folder, Supplier<RunningFlags> flags, BooleanSupplier nearlyFull) {
+        this.folder = folder;
+        this.flags = flags;
+        this.nearlyFull = nearlyFull;
+    }
+
+    public static StoreHealth of(MessageStore store) {
+        return new StoreHealth(
+                Path.of(store.getMessageStoreConfig().getStorePathRootDir()),
+                store::getRunningFlags,
+                new StoreReserve(store)::isReached);
+    }
+
+    /**
+     * Whether a message may be appended now. Writes nothing to find out. A master stays when no other replica is fit, and RocketMQ would
+     * go on acknowledging what it writes into the memory of a disk that has failed.
+     */
+    public boolean takesWrites() {
+        return tookLastProbe && flags.get().isWriteable() && !nearlyFull.getAsBoolean();
+    }
+
+    /** The reason why the store would not take writes, if there is one. Blocks as long as the disk does. */
+    public Optional<String> problem() {
+        Optional<String> failed = failedWrite();
+        tookLastProbe = failed.isEmpty();
+        return failed.or(this::refusal);
+    }
+
+    private Optional<String> failedWrite() {
+        Path file = folder.resolve("agent-probe");
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {1}));
+            channel.force(false);
+        } catch (IOException e) {
+            return Optional.of("its store can't be written: " + e);
+        }
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException leftBehind) {
+            // The file has one byte; the next probe uses it again.
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> refusal() {
+        RunningFlags now = flags.get();
+        // Until its first role every broker is fenced, whatever the state of its store.
+        if (now.isWriteable() || now.isFenced()) {
+            return nearlyFull.getAsBoolean()
+                    ? Optional.of("its store can't be written: the disk is all but full")
+                    : Optional.empty();
+        }
+        return Optional.of("RocketMQ takes no messages: " + cause(now));
+    }
+
+    /** The last two causes can't be told apart; failed flushes are noted by 5.5 only. */
+    private static String cause(RunningFlags flags) {
+        if (flags.isLogicsQueueError()) {
+            return "a consume queue could not be written";
+        }
+        if (flags.isIndexFileError()) {
+            return "the index of messages could not be written";
+        }
+        return "its disk is fuller than diskSpaceWarningLevelRatio, or could not be flushed";
+    }
+}

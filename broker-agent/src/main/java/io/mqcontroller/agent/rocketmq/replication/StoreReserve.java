@@ -1,0 +1,49 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import java.io.File;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.store.MessageStore;
+import org.apache.rocketmq.store.logfile.MappedFile;
+
+/**
+ * Tells when a store's disks are so nearly full that nothing more may be appended. A write into mapped memory for which there is no room
+ * is skipped, and Java reports that some time later: after the message was acknowledged. RocketMQ looks at its disks every ten seconds,
+ * and not for what a slave copies.
+ */
+final class StoreReserve {
+    /** More than anybody writes between two looks. */
+    private static final long RESERVE_BYTES = 256 << 20;
+
+    /** Of a small disk only this part is kept free: less than the tenth that RocketMQ wants. */
+    private static final int PART_OF_A_DISK = 16;
+
+    private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final MessageStore store;
+    private volatile Look last = new Look(System.nanoTime() - LOOK_EVERY_NANOS, false);
+
+    private record Look(long atNanos, boolean reached) {}
+
+    StoreReserve(MessageStore store) {
+        this.store = store;
+    }
+
+    /** Cheap enough for each message. */
+    boolean isReached() {
+        Look look = last;
+        long nowNanos = System.nanoTime();
+        if (nowNanos - look.atNanos() >= LOOK_EVERY_NANOS) {
+            // The log may be on other disks than the queues.
+            MappedFile log = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
+            File root = new File(store.getMessageStoreConfig().getStorePathRootDir());
+            look = new Look(nowNanos, isReachedAt(root) || (log != null && isReachedAt(log.getFile())));
+            last = look;
+        }
+        return look.reached();
+    }
+
+    private static boolean isReachedAt(File file) {
+        long free = file.getUsableSpace();
+        return free < RESERVE_BYTES && free < file.getTotalSpace() / PART_OF_A_DISK;
+    }
+}

@@ -1,0 +1,65 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogEraser;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Cuts a store's log, and the queues that are built from it. RocketMQ replaces the thread that builds them: the old one is
+ * {@linkplain DispatcherStop ended} before, and the new one is told where to go on.
+ */
+public final class StoreTruncation {
+    private StoreTruncation() {}
+
+    /**
+     * Leaves nothing behind this offset, be it the end of the log already. Nothing may be written meanwhile.
+     *
+     * @param end where a message begins, or the log ends
+     */
+    public static void cut(DefaultMessageStore store, long end) {
+        try {
+            if (end < store.getMaxPhyOffset()) {
+                shorten(store, end);
+            }
+            LogEraser.eraseBehindLog(store);
+        } catch (IOException | RocksDBException e) {
+            throw new IllegalStateException("the log could not be cut at " + end + ": " + e, e);
+        }
+    }
+
+    /** Erases what was cut off queues. Nothing may get into them meanwhile. */
+    static void eraseBehindQueues(DefaultMessageStore store) throws IOException {
+        for (Map<Integer, ConsumeQueueInterface> topic :
+                store.getConsumeQueueTable().values()) {
+            for (ConsumeQueueInterface queue : topic.values()) {
+                Optional<MappedFileQueue> files = StoreInternals.filesOf(queue);
+                if (files.isPresent()) {
+                    LogEraser.eraseBehindQueue(files.get());
+                }
+            }
+        }
+    }
+
+    private static void shorten(DefaultMessageStore store, long end) throws IOException, RocksDBException {
+        long reached = store.getReputFromOffset();
+        long confirmed = store.getConfirmOffset();
+        DispatcherStop.atOnce(store);
+        try {
+            // After the cut RocketMQ reads messages from the confirm offset on. If that lies within one, as batches end
+            // anywhere, it fails before it has started the new thread.
+            store.setConfirmOffset(end);
+            store.truncateDirtyFiles(end);
+            eraseBehindQueues(store);
+        } finally {
+            store.setConfirmOffset(Math.min(confirmed, end));
+            StoreInternals.dispatchFrom(store, Math.min(reached, end));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.config.BrokerArguments.Print;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BrokerArgumentsTest {
+    private static final Path FILE = Path.of("/etc/broker.conf");
+
+    @Test
+    void theFileIsTakenInAllFormsOfRocketMq() {
+        for (List<String> form : List.of(
+                List.of("-c", "/etc/broker.conf"),
+                List.of("-c/etc/broker.conf"),
+                List.of("--configFile", "/etc/broker.conf"),
+                List.of("--configFile=/etc/broker.conf"))) {
+            assertEquals(
+                    new BrokerArguments(FILE, "", Optional.empty(), false, Optional.empty()),
+                    BrokerArguments.parse(form.toArray(String[]::new)),
+                    form.toString());
+        }
+    }
+
+    @Test
+    void nameServersAndPrintingAreOptions() {
+        assertEquals(
+                new BrokerArguments(FILE, "a:9876;b:9876", Optional.of(Print.ALL), false, Optional.empty()),
+                BrokerArguments.parse("-p", "-na:9876;b:9876", "-c", "/etc/broker.conf"));
+        assertEquals(
+                Optional.of(Print.IMPORTANT),
+                BrokerArguments.parse("-c/etc/broker.conf", "-m").print());
+    }
+
+    @Test
+    void aProxyIsAskedForAsOfRocketMq() {
+        for (String file : List.of("-pc/etc/proxy.json", "--proxyConfigPath=/etc/proxy.json")) {
+            assertEquals(
+                    new BrokerArguments(FILE, "", Optional.empty(), true, Optional.of(Path.of("/etc/proxy.json"))),
+                    BrokerArguments.parse("-c/etc/broker.conf", "--enable-proxy", file));
+        }
+    }
+
+    @Test
+    void whatIsMissingOrUnknownIsNamed() {
+        assertRefused("usage: mqbroker", "-n", "a:9876");
+        assertRefused("-c has no value", "-c");
+        assertRefused("--port is no option", "-c", "x", "--port");
+    }
+
+    private static void assertRefused(String words, String... args) {
+        IllegalArgumentException refusal =
+                assertThrows(IllegalArgumentException.class, () -> BrokerArguments.parse(args));
+        assertTrue(refusal.getMessage().contains(words), refusal.getMessage());
+    }
+}

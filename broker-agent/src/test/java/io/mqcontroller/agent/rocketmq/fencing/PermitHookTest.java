@@ -1,0 +1,57 @@
+package io.mqcontroller.agent.rocketmq.fencing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.spi.WritePermit;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("stores")
+class PermitHookTest extends StoreScenario {
+    private final WritePermit permit = new WritePermit();
+
+    @Test
+    void theTimerAloneWaitsForThePermit() throws Exception {
+        StoreReplica master = fencedMaster(() -> {
+            permit.grantWithoutEnd(1);
+            return true;
+        });
+
+        assertEquals(PutMessageStatus.SERVICE_NOT_AVAILABLE, master.write("refused"));
+        assertEquals(TimerMessageStore.PUT_OK, deliver(master.store()));
+    }
+
+    @Test
+    void itFailsWhenTheRoleIsGone() throws Exception {
+        StoreReplica master = fencedMaster(() -> false);
+
+        assertThrows(PermitHook.RoleLostError.class, () -> deliver(master.store()));
+        assertEquals(0, master.ranges().end());
+    }
+
+    /** @param servicesRun asked while a write waits */
+    private StoreReplica fencedMaster(BooleanSupplier servicesRun) throws Exception {
+        StoreReplica master = new StoreReplica(folder, 1, replicas).open();
+        master.lead(1, Set.of(1L));
+        master.store()
+                .getPutMessageHookList()
+                .add(new PermitHook(new WritesInProgress(permit), StoreHealth.of(master.store()), servicesRun));
+        return master;
+    }
+
+    private static int deliver(DefaultMessageStore store) throws Exception {
+        return new TimerMessageStore(store, store.getMessageStoreConfig(), new TimerCheckpoint(), null, null)
+                .doPut(StoreReplica.message("due", Map.of()), false);
+    }
+}

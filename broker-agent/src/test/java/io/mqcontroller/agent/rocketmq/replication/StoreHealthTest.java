@@ -1,0 +1,93 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.rocketmq.store.RunningFlags;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests {@link StoreHealth} with RocketMQ's own flags, by which it refuses to store messages. */
+class StoreHealthTest {
+    @TempDir
+    Path folder;
+
+    private final RunningFlags flags = new RunningFlags();
+
+    private Optional<String> problem() {
+        return new StoreHealth(folder, () -> flags, () -> false).problem();
+    }
+
+    /** The causes for which RocketMQ refuses messages, each with a word from the expected text. */
+    private enum Trouble {
+        DISK_FULL(RunningFlags::getAndMakeDiskFull, "fuller"),
+        DISK_OF_QUEUES_FULL(RunningFlags::getAndMakeLogicDiskFull, "fuller"),
+        FLUSH_FAILED(RunningFlags::getAndMakeNotWriteable, "flushed"),
+        QUEUE_FAILED(RunningFlags::makeLogicsQueueError, "queue"),
+        INDEX_FAILED(RunningFlags::makeIndexFileError, "index");
+
+        private final Consumer<RunningFlags> mark;
+        private final String word;
+
+        Trouble(Consumer<RunningFlags> mark, String word) {
+            this.mark = mark;
+            this.word = word;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Trouble.class)
+    void storeThatRocketMqDoesNotWriteToIsAProblem(Trouble trouble) {
+        trouble.mark.accept(flags);
+        assertTrue(problem().orElseThrow().contains(trouble.word), problem().toString());
+    }
+
+    @Test
+    void storeThatIsWrittenIsNone() {
+        assertEquals(Optional.empty(), problem());
+        assertEquals(0, folder.toFile().list().length, "the probe leaves nothing");
+    }
+
+    @Test
+    void diskThatHasRoomAgainIsNone() {
+        flags.getAndMakeDiskFull();
+        flags.getAndMakeDiskOK();
+        assertEquals(Optional.empty(), problem());
+    }
+
+    /** Otherwise no broker could have its first role. */
+    @Test
+    void fenceIsNone() {
+        flags.makeFenced(true);
+        assertEquals(Optional.empty(), problem());
+    }
+
+    @Test
+    void diskThatTakesNoByteIsAProblem() {
+        folder = folder.resolve("missing");
+        assertTrue(
+                problem().orElseThrow().contains("can't be written"), problem().toString());
+    }
+
+    /** RocketMQ 5.3 would acknowledge what it could not flush, and a master stays if no other replica is fit. */
+    @Test
+    void diskThatTakesNoByteGetsNoMessageUntilItDoesAgain() throws IOException {
+        Path missing = folder.resolve("missing");
+        StoreHealth health = new StoreHealth(missing, () -> flags, () -> false);
+        assertTrue(health.problem().isPresent());
+        assertFalse(health.takesWrites());
+
+        Files.createDirectory(missing);
+
+        assertEquals(Optional.empty(), health.problem());
+        assertTrue(health.takesWrites());
+    }
+}

@@ -1,0 +1,386 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.rocketmq.compat.HaClientWaker;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExtBrokerInner;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.SelectMappedBufferResult;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.config.FlushDiskType;
+import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.apache.rocketmq.store.stats.BrokerStatsManager;
+import org.awaitility.core.ConditionFactory;
+
+/** A real store that replicates as under an agent, without the broker around it. */
+public final class StoreReplica implements AutoCloseable {
+    static final int FILE_BYTES = 64 * 1024;
+    private static final int WITHIN_S = 60;
+
+    private final Map<String, StoreReplica> others;
+    private final Path folder;
+    private final long id;
+    private DefaultMessageStore store;
+    private ConfirmedHaService replication;
+    private volatile boolean silent;
+    private volatile boolean inSyncStateSet = true;
+
+    /** @param others replicas by the address that {@link #follow} gives, this one among them */
+    public StoreReplica(Path folder, long id, Map<String, StoreReplica> others) {
+        this.folder = folder;
+        this.id = id;
+        this.others = others;
+        others.put(address(), this);
+    }
+
+    long id() {
+        return id;
+    }
+
+    private String address() {
+        return "replica-" + id;
+    }
+
+    /** As a broker that has never heard of a controller. */
+    public StoreReplica open() throws Exception {
+        return open(BrokerRole.SYNC_MASTER, MixAll.MASTER_ID);
+    }
+
+    /** As a broker in controller mode, which has no role at first. */
+    public void restart(boolean killed) throws Exception {
+        close();
+        if (killed) {
+            Files.write(folder.resolve("abort"), new byte[0]);
+        }
+        open(BrokerRole.SLAVE, -1);
+    }
+
+    private StoreReplica open(BrokerRole role, long brokerId) throws Exception {
+        AgentStoreConfig config = new AgentStoreConfig();
+        config.useAllInSync(false);
+        // If it were heeded, no queue would be whole after a cut.
+        config.setEnableBuildConsumeQueueConcurrently(true);
+        config.setStorePathRootDir(folder.toString());
+        config.setStorePathCommitLog(folder.resolve("commitlog").toString());
+        config.setStorePathEpochFile(folder.resolve("epochs").toString());
+        config.setMappedFileSizeCommitLog(FILE_BYTES);
+        config.setMappedFileSizeConsumeQueue(20 * 1_000);
+        config.setMaxHashSlotNum(100);
+        config.setMaxIndexNum(1_000);
+        config.setTimerWheelEnable(false);
+        config.setHaListenPort(0);
+        config.setHaSendHeartbeatInterval(100);
+        // So that tests with three replicas have both ways of confirming.
+        config.setFlushDiskType(id == 3 ? FlushDiskType.SYNC_FLUSH : FlushDiskType.ASYNC_FLUSH);
+        config.setBrokerRole(role);
+        BrokerConfig broker = new BrokerConfig();
+        broker.setBrokerId(brokerId);
+        broker.setEnableControllerMode(true);
+        broker.setBrokerIP1("127.0.0.1");
+        // Stores share a table that they fill when they are made.
+        synchronized (StoreReplica.class) {
+            store = new DefaultMessageStore(
+                    config,
+                    new BrokerStatsManager("c", true),
+                    (topic, queue, offset, tags, time, bits, properties) -> {},
+                    broker,
+                    new ConcurrentHashMap<>());
+        }
+        replication =
+                new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
+        StoreSetup.apply(store, replication);
+        assertTrue(store.load());
+        store.start();
+        replication.setLocalBrokerId(id);
+        replication.setSyncStateSet(Set.of(id));
+        return this;
+    }
+
+    @Override
+    public void close() {
+        if (store != null) {
+            store.shutdown();
+            store = null;
+        }
+    }
+
+    /** Takes messages as it is, master or a broker that has never heard of a controller. */
+    public void write(String body, int messages) {
+        for (int i = 0; i < messages; i++) {
+            assertEquals(PutMessageStatus.PUT_OK, write(body + i));
+        }
+    }
+
+    /** @return whether it counts as acknowledged, as far as replication goes */
+    public PutMessageStatus write(String body) {
+        return write(body, Map.of());
+    }
+
+    PutMessageStatus write(String body, Map<String, String> properties) {
+        return store.putMessage(message(body, properties)).getPutMessageStatus();
+    }
+
+    public static MessageExtBrokerInner message(String body, Map<String, String> properties) {
+        MessageExtBrokerInner message = new MessageExtBrokerInner();
+        message.setTopic("t");
+        message.setQueueId(0);
+        message.setBody(body.getBytes(StandardCharsets.UTF_8));
+        message.setBornHost(new InetSocketAddress("127.0.0.1", 1));
+        message.setStoreHost(new InetSocketAddress("127.0.0.1", 1));
+        message.setBornTimestamp(1);
+        MessageAccessor.setProperties(message, new HashMap<>(properties));
+        message.setPropertiesString(MessageDecoder.messageProperties2String(properties));
+        return message;
+    }
+
+    public void lead(int epoch, Set<Long> syncStateSet) throws Exception {
+        replication.setSyncStateSet(syncStateSet);
+        assertTrue(replication.changeToMaster(epoch));
+        store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
+        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SYNC_MASTER);
+    }
+
+    /** The controllers elect it again, as after a switch-over that is called off: its slaves stay connected. */
+    void leadOn(int epoch) {
+        assertTrue(replication.changeToMasterWhenLastRoleIsMaster(epoch));
+    }
+
+    void follow(StoreReplica master, int epoch) {
+        follow(master, epoch, master.store.getMessageStoreConfig().getHaListenPort());
+    }
+
+    void follow(StoreReplica master, int epoch, int haPort) {
+        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
+        store.getBrokerConfig().setBrokerId(id);
+        replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
+        assertTrue(replication.changeToSlave(master.address(), epoch, id));
+        copyFrom(haPort);
+    }
+
+    /** For its next connection. */
+    void copyFrom(int haPort) {
+        replication.updateHaMasterAddress("127.0.0.1:" + haPort);
+    }
+
+    /** Copies nothing more by itself. */
+    void disconnect() throws Exception {
+        HAClient client = replication.getHAClient();
+        StoreInternals.copyThread(client).orElseThrow().awakeDuring(() -> {
+            client.shutdown();
+            return true;
+        });
+    }
+
+    /** Takes batches as RocketMQ's client does. They end anywhere, and so does what all slaves have confirmed. */
+    public void copy(StoreReplica master, long until, long confirmed) {
+        for (long at = ranges().end(); at < until; at = ranges().end()) {
+            byte[] batch = master.ranges().read(at, (int) Math.min(until - at, FILE_BYTES - at % FILE_BYTES));
+            assertTrue(store.appendToCommitLog(at, batch, 0, batch.length));
+        }
+        store.setConfirmOffset(confirmed);
+    }
+
+    /** Waits until consumers can read all messages of the log, each in its place. */
+    public void awaitAllReadable() {
+        List<Long> stored = new ArrayList<>();
+        for (long at = ranges().begin(); at < ranges().end(); ) {
+            long size = ranges().sizeAt(at);
+            assertTrue(size >= 0, this + " has no message at " + at);
+            if (size > 0) {
+                stored.add(at);
+            }
+            at += size > 0 ? size : FILE_BYTES - at % FILE_BYTES;
+        }
+        within(this + " has all in its queue")
+                .untilAsserted(() -> assertEquals(
+                        stored,
+                        LongStream.range(0, store.getMaxOffsetInQueue("t", 0))
+                                .mapToObj(index -> store.getCommitLogOffsetInQueue("t", 0, index))
+                                .toList()));
+    }
+
+    /** What the controllers say of it as a slave. */
+    void beInSyncStateSet(boolean member) {
+        inSyncStateSet = member;
+    }
+
+    /** As if the disk had taken nothing from there on, within the last file. */
+    void zeroFrom(long offset) {
+        SelectMappedBufferResult rest = store.getCommitLog().getData(offset);
+        rest.getByteBuffer().put(new byte[rest.getSize()]);
+        rest.release();
+    }
+
+    /** Replicates on, but answers no questions. */
+    void fallSilent() {
+        silent = true;
+    }
+
+    /** Waits for what stores do in the background, longer than a busy machine takes. */
+    public static ConditionFactory within(String what) {
+        return await(what).atMost(WITHIN_S, TimeUnit.SECONDS);
+    }
+
+    /** Waits until this slave has what its master has; its thread is woken as the broker does. */
+    void awaitAllOf(StoreReplica master) {
+        // Each time a silent master's port is tried, for which it starts two threads: no more often than in a broker.
+        within(this + " has all of " + master)
+                .pollInterval(master.silent ? 200 : 20, TimeUnit.MILLISECONDS)
+                .until(() -> {
+                    if (replication.getHAClient().getCurrentState() == HAConnectionState.READY) {
+                        StoreInternals.copyThread(replication.getHAClient()).ifPresent(HaClientWaker::wake);
+                    }
+                    // Before that the ends may be equal by chance.
+                    return replication.getHAClient().getCurrentState() == HAConnectionState.TRANSFER
+                            && ranges().end() == master.ranges().end();
+                });
+    }
+
+    /** Every byte that both have. */
+    void assertSameAs(StoreReplica other) {
+        assertEquals(other.ranges().end(), ranges().end());
+        long from = Math.max(ranges().begin(), other.ranges().begin());
+        int length = (int) (ranges().end() - from);
+        byte[] mine = ranges().read(from, length);
+        assertEquals(length, mine.length);
+        assertEquals(-1, Arrays.mismatch(mine, other.ranges().read(from, length)), () -> this + " and " + other);
+    }
+
+    List<Start> epochsWithMessages() {
+        return epochs().stream()
+                .filter(start -> start.offset() < ranges().end())
+                .toList();
+    }
+
+    private List<Start> epochs() {
+        return replication.getEpochEntries().stream()
+                .map(entry -> new Start(entry.getEpoch(), entry.getStartOffset()))
+                .toList();
+    }
+
+    public LogRanges ranges() {
+        return new LogRanges(store);
+    }
+
+    public DefaultMessageStore store() {
+        return store;
+    }
+
+    ConfirmedHaService replication() {
+        return replication;
+    }
+
+    /** This log as another replica sees it. */
+    private MasterLog log() {
+        return new MasterLog() {
+            @Override
+            public boolean leads() {
+                return store.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE;
+            }
+
+            @Override
+            public Epochs epochs() throws IOException {
+                if (silent) {
+                    throw new IOException("no answer");
+                }
+                return new Epochs(StoreReplica.this.epochs(), ranges().end());
+            }
+
+            @Override
+            public long begin() {
+                return ranges().begin();
+            }
+
+            @Override
+            public boolean holds(long offset, byte[] message) {
+                return Arrays.equals(message, ranges().read(offset, message.length));
+            }
+        };
+    }
+
+    /** Gives this replica, which is closed, a copy of another one's files, which is closed too. */
+    void copyOf(StoreReplica other) throws IOException {
+        try (Stream<Path> files = Files.walk(other.folder)) {
+            for (Path file : files.toList()) {
+                Path copy = folder.resolve(other.folder.relativize(file));
+                if (Files.isDirectory(file)) {
+                    Files.createDirectories(copy);
+                } else {
+                    Files.copy(file, copy);
+                }
+            }
+        }
+    }
+
+    /** Restarts as after a power cut, before which this part of the log had not reached the disk. */
+    void lose(long from, long until) throws Exception {
+        close();
+        for (long base = from - from % FILE_BYTES; base < until; base += FILE_BYTES) {
+            Path path = folder.resolve("commitlog").resolve(UtilAll.offset2FileName(base));
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+                long begin = Math.max(from, base);
+                file.seek(begin - base);
+                file.write(new byte[(int) (Math.min(until, base + FILE_BYTES) - begin)]);
+            }
+        }
+        restart(true);
+    }
+
+    /** The oldest files expire while the store is open. */
+    void expireOpen(int files) {
+        assertEquals(files, store.getCommitLog().deleteExpiredFile(0, 0, 0, true, files));
+    }
+
+    /** As after some days: the oldest files are gone. The store is closed. */
+    void expire(int files) throws IOException {
+        try (Stream<Path> log = Files.list(folder.resolve("commitlog"))) {
+            log.sorted().limit(files).forEach(file -> {
+                try {
+                    Files.delete(file);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
+    }
+
+    @Override
+    public String toString() {
+        return address()
+                + (store == null
+                        ? " closed"
+                        : " [" + ranges().begin() + ", " + ranges().end() + "] epochs " + replication.getEpochEntries()
+                                + replication.logProblem().map(" "::concat).orElse(""));
+    }
+}

@@ -10,8 +10,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks which packages may use which: the core uses values only, and no lower package uses a higher one. */
@@ -70,6 +72,39 @@ class LayersTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT + "rocketmq..", "org.apache..", "io.netty..", "org.slf4j..")
                 .check(CLASSES);
+    }
+
+    /** Each package of the binding may use those after it in this list; the classes at its top wire them together. */
+    @Test
+    void arrowsPointDownwardInTheBinding() {
+        List<String> layers = Stream.of(
+                        "",
+                        ".forwarding",
+                        ".fencing",
+                        ".replication",
+                        ".comparison",
+                        ".log",
+                        ".tables",
+                        ".peers",
+                        ".config",
+                        ".compat")
+                .map(name -> ROOT + "rocketmq" + name)
+                .toList();
+        classes()
+                .that()
+                .resideInAPackage(ROOT + "rocketmq..")
+                .should()
+                .resideInAnyPackage(layers.toArray(String[]::new))
+                .check(CLASSES);
+        for (int i = 1; i < layers.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(layers.get(i))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(layers.subList(0, i).toArray(String[]::new))
+                    .check(CLASSES);
+        }
     }
 
     /** Commands look at a store where no broker's classes are. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.runtime.AgentRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -11,10 +12,7 @@ import java.util.regex.Pattern;
 final class FirstRequest {
     private static final int HEADER_AT = 8;
     private static final int BINARY = 1;
-    /** Agents use codes from 19000 to 19099. */
-    private static final int OF_AGENTS = 190;
-
-    private static final Pattern JSON_OF_AGENT = Pattern.compile("\"code\":" + OF_AGENTS + "\\d\\d\\D");
+    private static final Pattern JSON_CODE = Pattern.compile("\"code\":(\\d{1,5})\\D");
 
     private FirstRequest() {}
 
@@ -25,10 +23,11 @@ final class FirstRequest {
             return false;
         }
         if (frame.get(Integer.BYTES) == BINARY) {
-            return frame.getShort(HEADER_AT) / 100 == OF_AGENTS;
+            return AgentRequest.isReserved(frame.getShort(HEADER_AT));
         }
-        return JSON_OF_AGENT
+        return JSON_CODE
                 .matcher(StandardCharsets.ISO_8859_1.decode(frame.position(HEADER_AT)))
-                .find();
+                .results()
+                .anyMatch(code -> AgentRequest.isReserved(Integer.parseInt(code.group(1))));
     }
 }

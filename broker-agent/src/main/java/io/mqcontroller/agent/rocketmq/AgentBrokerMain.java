@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.config.TypedValues;
@@ -47,6 +48,9 @@ public final class AgentBrokerMain {
     private static final Set<String> SECRET_KEYS =
             Set.of("innerClientAuthenticationCredentials", "initAuthenticationUser", "socksProxyConfig");
 
+    private static final int START_CHECKS = 60;
+    private static final long START_CHECK_MS = 250;
+
     private static final int EXIT_USAGE = 2;
     private static final int EXIT_FAILED = 1;
 
@@ -80,12 +84,25 @@ public final class AgentBrokerMain {
                                 broker.getBrokerConfig().getBrokerClusterName(),
                                 broker.getBrokerConfig().getNamesrvAddr());
             }
-            broker.problemOfTheStart().ifPresent(problem -> System.out.println("mqbroker: " + problem));
+            problemOfTheStart(broker).ifPresent(problem -> System.out.println("mqbroker: " + problem));
         } catch (IllegalArgumentException e) {
             end(EXIT_USAGE, String.valueOf(e.getMessage()));
         } catch (Throwable e) {
             fail(e, System.err);
         }
+    }
+
+    /** Waits until the broker has a role, or the agent says what keeps it from one, or a while has passed. */
+    private static Optional<String> problemOfTheStart(AgentBrokerController broker) throws InterruptedException {
+        for (int i = 0; i < START_CHECKS; i++) {
+            Optional<AgentStatus> settled = broker.agentStatus()
+                    .filter(now -> now.roleEpoch() > 0 || !now.problem().isEmpty());
+            if (settled.isPresent()) {
+                return settled.map(AgentStatus::problem).filter(problem -> !problem.isEmpty());
+            }
+            Thread.sleep(START_CHECK_MS);
+        }
+        return Optional.empty();
     }
 
     /** Ends with the store closed: RocketMQ's client waits three seconds for a thread that ends with the process anyway. */

@@ -1,38 +1,50 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
 import org.apache.rocketmq.remoting.protocol.body.SyncStateSet;
 
 /** Takes the place of Apache's replicas manager: ends the agent with the broker, and answers from the agent's state. */
 final class AgentReplicasManager extends ReplicasManager {
-    private final AgentBrokerController broker;
+    private final Supplier<String> ownAddress;
     private final BrokerAgent agent;
-    private final RocketMqBrokerReplica replica;
+    private final StoreRoleSwitch roles;
+    private final Runnable beforePortsOpen;
+    private final Runnable stopAgent;
 
-    AgentReplicasManager(AgentBrokerController broker, BrokerAgent agent, RocketMqBrokerReplica replica) {
+    AgentReplicasManager(
+            BrokerController broker,
+            Supplier<String> ownAddress,
+            BrokerAgent agent,
+            StoreRoleSwitch roles,
+            Runnable beforePortsOpen,
+            Runnable stopAgent) {
         super(broker);
-        this.broker = broker;
+        this.ownAddress = ownAddress;
         this.agent = agent;
-        this.replica = replica;
+        this.roles = roles;
+        this.beforePortsOpen = beforePortsOpen;
+        this.stopAgent = stopAgent;
     }
 
     /** RocketMQ opens the broker's ports right after this call. The broker starts the agent when they are open. */
     @Override
     public void start() {
-        broker.takePortBack();
+        beforePortsOpen.run();
     }
 
     @Override
     public void shutdown() {
-        agent.close();
-        replica.close();
+        stopAgent.run();
         super.shutdown();
     }
 
@@ -62,7 +74,7 @@ final class AgentReplicasManager extends ReplicasManager {
 
     @Override
     public boolean isMasterState() {
-        return replica.leading() != null;
+        return roles.leading() != null;
     }
 
     @Override
@@ -73,9 +85,9 @@ final class AgentReplicasManager extends ReplicasManager {
 
     @Override
     public String getMasterAddress() {
-        SlaveRole following = replica.following();
-        MasterRole leading = replica.leading();
-        return leading != null ? broker.ownAddress() : following == null ? "" : following.masterAddress();
+        SlaveRole following = roles.following();
+        MasterRole leading = roles.leading();
+        return leading != null ? ownAddress.get() : following == null ? "" : following.masterAddress();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Keeps the process beside this broker told of what is to be done should the broker be killed. */
@@ -22,7 +23,9 @@ final class BrokerCompanion implements AutoCloseable {
     /** The next master may be replaced as well. */
     private static final long ASK_AGAIN_MS = 1_000;
 
-    private final AgentBrokerController broker;
+    private final BrokerController broker;
+    private final Supplier<String> ownAddress;
+    private final VirtualIp virtualIp;
     private final BrokerAgent agent;
     private final ControllerAccess login;
     private final AgentConfig config;
@@ -31,8 +34,16 @@ final class BrokerCompanion implements AutoCloseable {
     private volatile long askedNanos;
     private volatile boolean stopping;
 
-    BrokerCompanion(AgentBrokerController broker, BrokerAgent agent, ControllerAccess login, AgentConfig config) {
+    BrokerCompanion(
+            BrokerController broker,
+            Supplier<String> ownAddress,
+            VirtualIp virtualIp,
+            BrokerAgent agent,
+            ControllerAccess login,
+            AgentConfig config) {
         this.broker = broker;
+        this.ownAddress = ownAddress;
+        this.virtualIp = virtualIp;
         this.agent = agent;
         this.login = login;
         this.config = config;
@@ -123,11 +134,11 @@ final class BrokerCompanion implements AutoCloseable {
                 new LastWill.Port(
                         broker.getNettyServerConfig().getBindAddress(),
                         broker.getNettyServerConfig().getListenPort(),
-                        broker.ownAddress(),
+                        ownAddress.get(),
                         config.relaySendsAtStopMs()),
                 config.roleChangeCommand(),
                 config.killFrozenBroker(),
-                broker.movingAddress().letGoCommand());
+                virtualIp.letGoCommand());
     }
 
     /** Ends the process: the broker has put everything in order itself. */

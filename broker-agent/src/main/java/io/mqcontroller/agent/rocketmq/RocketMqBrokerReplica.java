@@ -6,16 +6,14 @@ import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
-import io.mqcontroller.agent.rocketmq.compat.HaClientWaker;
-import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
-import io.mqcontroller.agent.rocketmq.log.LogTail;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.MessageCount;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
-import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
+import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.LogPosition;
@@ -24,49 +22,32 @@ import io.mqcontroller.agent.spi.SlaveRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.logging.org.slf4j.Logger;
-import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
-import org.apache.rocketmq.store.MessageStore;
-import org.apache.rocketmq.store.config.BrokerRole;
-import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 
-/** Lets the agent control a RocketMQ broker: the {@link BrokerReplica} for {@link AgentBrokerController}. */
+/** Presents a RocketMQ broker to the agent as a {@link BrokerReplica}. */
 final class RocketMqBrokerReplica implements BrokerReplica {
-    /**
-     * How long a write may go on before a switch is given up: longer than a write waits for replicas
-     * ({@code slaveTimeout}).
-     */
-    private static final long WRITES_END_WITHIN_MS = 5_000;
-    /** How long the broker's own writes may take to end: they are not counted, but no new ones begin. */
-    private static final long OWN_WRITES_END_WITHIN_MS = 30;
-
-    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long NOTHING_WRITTEN = -1;
     private static final long LOOK_NANOS = 2_000_000;
     private static final long COUNT_PERIOD_NANOS = 200_000_000;
 
-    private final AgentBrokerController broker;
-    private final ConfirmedHaService replication;
+    private final DefaultMessageStore store;
     private final AgentStoreConfig storeConfig;
-    private final WritesInProgress writes;
-    private final PeerClient peers;
-    private final BrokerTables tables;
+    private final ConfirmedHaService replication;
+    private final StoreRoleSwitch roles;
     private final StoreHealth health;
     private final DamageReports damageReports;
-    private Optional<LogComparer> comparer = Optional.empty();
-    /** On a master: the end of its log when its disk was last found to take writes. */
-    private volatile long readableUntil = NOTHING_WRITTEN;
+    private final Optional<LogComparer> comparer;
+    private final BrokerTables tables;
+    private final WritesInProgress writes;
+    private final ClientForwarding forwarding;
+    private final PeerClient peers;
 
     /** The fields from here on belong to the agent's thread. */
     private MessageCount messages = new MessageCount();
@@ -74,23 +55,32 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private MasterRole messagesOf;
     private long messagesCountedNanos;
 
-    private volatile SlaveRole following;
-    private volatile MasterRole leading;
+    /**
+     * The broker's store, and what replicates and checks it.
+     *
+     * @param comparer empty: commit logs are not compared
+     */
+    record Store(
+            DefaultMessageStore messages,
+            ConfirmedHaService replication,
+            StoreRoleSwitch roles,
+            StoreHealth health,
+            DamageReports damageReports,
+            Optional<LogComparer> comparer) {}
 
     RocketMqBrokerReplica(
-            AgentBrokerController broker,
-            ConfirmedHaService replication,
-            AgentStoreConfig storeConfig,
-            WritesInProgress writes,
-            DamageReports damageReports) {
-        this.damageReports = damageReports;
-        this.broker = broker;
-        this.replication = replication;
-        this.storeConfig = storeConfig;
+            Store parts, BrokerTables tables, WritesInProgress writes, ClientForwarding forwarding, PeerClient peers) {
+        store = parts.messages();
+        storeConfig = (AgentStoreConfig) store.getMessageStoreConfig();
+        replication = parts.replication();
+        roles = parts.roles();
+        health = parts.health();
+        damageReports = parts.damageReports();
+        comparer = parts.comparer();
+        this.tables = tables;
         this.writes = writes;
-        peers = new PeerClient(() -> broker.getBrokerOuterAPI().getRemotingClient());
-        tables = new BrokerTables(broker, () -> leading != null);
-        health = StoreHealth.of(broker.getMessageStore());
+        this.forwarding = forwarding;
+        this.peers = peers;
     }
 
     @Override
@@ -101,7 +91,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
                 last == null ? -1 : last.getEpoch(),
                 last == null ? 0 : last.getStartOffset(),
                 end(),
-                broker.getMessageStore().getConfirmOffset());
+                store.getConfirmOffset());
     }
 
     /**
@@ -109,15 +99,15 @@ final class RocketMqBrokerReplica implements BrokerReplica {
      * which RocketMQ does not count, and no slave can have.
      */
     private long end() {
-        MessageStore store = broker.getMessageStore();
-        long buffered =
-                leading != null && storeConfig.isTransientStorePoolEnable() ? store.remainHowManyDataToCommit() : 0;
+        long buffered = roles.leading() != null && storeConfig.isTransientStorePoolEnable()
+                ? store.remainHowManyDataToCommit()
+                : 0;
         return store.getMaxPhyOffset() + Math.max(0, buffered);
     }
 
     @Override
     public List<SlaveProgress> slaves() {
-        if (leading == null) {
+        if (roles.leading() == null) {
             return List.of();
         }
         countMessages();
@@ -145,142 +135,35 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     /** Counts messages, but not at each call: slaves confirm much more often than their progress is asked for. */
     private void countMessages() {
         long nowNanos = System.nanoTime();
+        MasterRole leading = roles.leading();
         if (messagesOf != leading || nowNanos - messagesCountedNanos >= COUNT_PERIOD_NANOS) {
             if (messagesOf != leading) {
                 messagesOf = leading;
                 messages = new MessageCount();
             }
             messagesCountedNanos = nowNanos;
-            MessageStore store = broker.getMessageStore();
             messages.add(store.getMaxPhyOffset(), store.getStoreStatsService().getPutMessageTimesTotal());
         }
     }
 
     @Override
     public void becomeMaster(MasterRole role) throws Exception {
-        replication.setLocalBrokerId(role.brokerId());
-        replication.setSyncStateSet(role.syncStateSet());
-        boolean wasMaster = leading != null;
-        leaveRole();
-        if (wasMaster) {
-            require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
-        } else {
-            tables.follow(null);
-            require(atOnce(() -> replication.changeToMaster(role.epoch())), "master", role.epoch());
-            broker.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
-            readableUntil = broker.getMessageStore().getMaxPhyOffset();
-            broker.services().start();
-        }
-        leading = role;
-        announce(role.epoch());
+        roles.becomeMaster(role);
     }
 
     @Override
     public void becomeSlave(SlaveRole role) throws Exception {
-        SlaveRole before = following;
-        leaveRole();
-        replication.setLocalBrokerId(role.brokerId());
-        if (before != null && follows(before, role)) {
-            require(
-                    replication.changeToSlaveWhenMasterNotChange(role.masterAddress(), role.epoch()),
-                    "slave",
-                    role.epoch());
-        } else {
-            stopWriting();
-            broker.getBrokerConfig().setBrokerId(role.brokerId());
-            tables.follow(role.masterAddress());
-            cutUnreadable();
-            // Epochs that began in a part of the log that a crash has lost: the replication would take them for
-            // written.
-            replication.truncateEpochFileSuffix(broker.getMessageStore().getMaxPhyOffset() + 1);
-            require(
-                    atOnce(() -> replication.changeToSlave(role.masterAddress(), role.epoch(), role.brokerId())),
-                    "slave",
-                    role.epoch());
-        }
-        following = role;
-        followHaAddress(role.masterHaAddress());
-        announce(role.epoch());
-    }
-
-    private synchronized void noteReadable(long end) {
-        if (leading != null) {
-            readableUntil = end;
-        }
-    }
-
-    private synchronized void leaveRole() {
-        following = null;
-        leading = null;
-    }
-
-    /**
-     * Cuts off the end of the log that can't be read. Only of what was written as master: what a slave copies does not
-     * come message by message.
-     */
-    private void cutUnreadable() throws Exception {
-        if (readableUntil != NOTHING_WRITTEN) {
-            OptionalLong end = LogTail.cutUnreadable(
-                    StoreInternals.innermost(broker.getMessageStore()), readableUntil, StoreTruncation::cut);
-            if (end.isPresent()) {
-                LOG.warn("agent: the log can't be read from {} on, and ends there now", end.getAsLong());
-            }
-            readableUntil = NOTHING_WRITTEN;
-        }
-    }
-
-    /**
-     * Waits until each write that has seen the permit is appended, so that it still waits for replicas as on a master,
-     * before the broker stops being one.
-     */
-    private void stopWriting() throws InterruptedException {
-        broker.services().stop();
-        if (!writes.awaitNone(WRITES_END_WITHIN_MS)) {
-            throw new IllegalStateException("a write that began before the broker was fenced has not ended within "
-                    + WRITES_END_WITHIN_MS + " ms; a slave's log could get what its master does not have");
-        }
-        Thread.sleep(OWN_WRITES_END_WITHIN_MS);
-        storeConfig.setBrokerRole(BrokerRole.SLAVE);
-    }
-
-    private boolean atOnce(Callable<Boolean> change) throws Exception {
-        Optional<HaClientWaker> copying = StoreInternals.copyThread(replication.getHAClient());
-        return copying.isPresent() ? copying.get().awakeDuring(change) : change.call();
-    }
-
-    private static boolean follows(SlaveRole before, SlaveRole now) {
-        return before.masterId() == now.masterId()
-                && before.masterAddress().equals(now.masterAddress())
-                && before.masterHaAddress().equals(now.masterHaAddress());
-    }
-
-    private static void require(boolean done, String role, int epoch) {
-        if (!done) {
-            throw new IllegalStateException("the replication did not become " + role + " under epoch " + epoch
-                    + "; the broker's log tells why, as a rule its epoch file has a newer one");
-        }
-    }
-
-    /**
-     * Announces the new master: topics get a version that is newer than the last master's, and the name server the new
-     * role.
-     */
-    private void announce(int epoch) {
-        broker.getTopicConfigManager().getDataVersion().nextVersion(epoch);
-        broker.openAfterSwitch();
+        roles.becomeSlave(role);
     }
 
     @Override
     public void keepSends() {
-        broker.keepSends();
+        forwarding.beginSwitchover();
     }
 
     @Override
     public void awaitWritesEnd() {
-        if (!writes.awaitNone(WRITES_END_WITHIN_MS)) {
-            throw new IllegalStateException("a write that began before writes were paused has not ended within "
-                    + WRITES_END_WITHIN_MS + " ms");
-        }
+        writes.awaitNoneOrThrow();
         tables.handOver();
     }
 
@@ -296,39 +179,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         }
     }
 
-    /** The tables that this broker keeps beside its log. */
-    BrokerTables tables() {
-        return tables;
-    }
-
     @Override
     public void followHaAddress(String masterHaAddress) {
-        if (masterHaAddress.isEmpty()) {
-            return;
-        }
-        replication.updateHaMasterAddress(masterHaAddress);
-        connectNow();
-    }
-
-    /**
-     * Makes a slave connect to its master now. Its client sleeps for 5 s when it found no master; the new master is as
-     * a rule ready much sooner.
-     */
-    void connectNow() {
-        HAClient client = replication.getHAClient();
-        if (following != null && client != null && client.getCurrentState() == HAConnectionState.READY) {
-            StoreInternals.copyThread(client).ifPresent(HaClientWaker::wake);
-        }
-    }
-
-    /** The master that this slave follows; null: none. */
-    SlaveRole following() {
-        return following;
-    }
-
-    /** The role of this broker as master; null: it is none. */
-    MasterRole leading() {
-        return leading;
+        roles.followHaAddress(masterHaAddress);
     }
 
     @Override
@@ -348,6 +201,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public Optional<String> probe() {
+        SlaveRole following = roles.following();
         if (following != null && !tables.complete()) {
             return Optional.of(
                     "its topic and subscription tables are behind those of the master, or its consumer offsets");
@@ -359,10 +213,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         if (following != null && damage.isPresent()) {
             return damage;
         }
-        long end = broker.getMessageStore().getMaxPhyOffset();
+        long end = store.getMaxPhyOffset();
         Optional<String> problem = health.problem();
         if (problem.isEmpty()) {
-            noteReadable(end);
+            roles.noteReadable(end);
         }
         return problem;
     }
@@ -370,16 +224,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public CompletionStage<byte[]> askPeer(String address, byte[] question, long timeoutMs) {
         return peers.ask(address, question, timeoutMs);
-    }
-
-    /** Knows what the last {@link #probe} found. */
-    StoreHealth health() {
-        return health;
-    }
-
-    /** Sets what compares the logs. To be called before the agent starts. */
-    void use(LogComparer logComparer) {
-        comparer = Optional.of(logComparer);
     }
 
     @Override
@@ -395,10 +239,5 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public void compareLog(ComparisonOrder order) {
         comparer.ifPresent(one -> one.order(order));
-    }
-
-    void close() {
-        tables.close();
-        peers.close();
     }
 }

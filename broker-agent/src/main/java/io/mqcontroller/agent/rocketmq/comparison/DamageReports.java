@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
@@ -22,9 +23,6 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * longer repeated is forgotten.
  */
 public final class DamageReports implements NettyRequestProcessor {
-    /** Request code of a report; Apache's own are far from it. */
-    public static final int REQUEST_CODE = 19_004;
-
     private static final long FORGOTTEN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long TIMEOUT_MS = 3_000;
     private static final String GROUP = "group";
@@ -75,7 +73,7 @@ public final class DamageReports implements NettyRequestProcessor {
     }
 
     private RemotingCommand notice(SlaveRole role) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(REQUEST_CODE, null);
+        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
         request.addExtField(GROUP, group);
         request.addExtField(SLAVE, Long.toString(role.brokerId()));
         return request;

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
-import io.mqcontroller.agent.rocketmq.BrokerLog;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
@@ -46,8 +46,8 @@ public final class TlsOnDemand extends SslContext {
         }
         // On no thread of the broker's: its timer also connects slaves.
         CompletableFuture.delayedExecutor(AFTER_MS, TimeUnit.MILLISECONDS).execute(tls::made);
-        new BrokerLog()
-                .info("TLS " + mode.getName()
+        LoggerFactory.getLogger("RocketmqBroker")
+                .info("agent: TLS " + mode.getName()
                         + ", with a certificate that is made for the first client that speaks TLS, or in " + AFTER_MS
                         + " ms");
     }

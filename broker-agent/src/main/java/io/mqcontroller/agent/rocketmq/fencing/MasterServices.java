@@ -4,7 +4,6 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
@@ -26,8 +25,8 @@ public final class MasterServices {
         return running && !closed;
     }
 
-    /** Also gives the store the master's role, which the timer watches. */
-    public void start() {
+    /** To be called before the store gets the master's role, which the timer watches. */
+    public void prepare() {
         running = true;
         TimerMessageStore timer = broker.getTimerMessageStore();
         if (timer != null) {
@@ -37,7 +36,9 @@ public final class MasterServices {
             StoreInternals.advanceWriteTime(timer, timer.getCurrReadTimeMs());
             timer.setShouldRunningDequeue(true);
         }
-        broker.getMessageStoreConfig().setBrokerRole(BrokerRole.SYNC_MASTER);
+    }
+
+    public void start() {
         broker.changeSpecialServiceStatus(true);
     }
 

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
-import io.mqcontroller.agent.rocketmq.forwarding.HeldSends;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -8,7 +7,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Puts the write permit around one of Apache's processors that write and answer from the same call. */
 public record PermittedProcessor(
-        NettyRequestProcessor processor, WritesInProgress writes, AnswerGate gate, HeldSends sends)
+        NettyRequestProcessor processor, WritesInProgress writes, AnswerGate gate, WriteHolder sends)
         implements NettyRequestProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
-import io.mqcontroller.agent.rocketmq.forwarding.HeldSends;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import org.apache.rocketmq.broker.BrokerController;
@@ -18,9 +17,10 @@ public final class PermittedSendProcessor extends SendMessageProcessor {
 
     private final WritesInProgress writes;
     private final AnswerGate gate;
-    private final HeldSends sends;
+    private final WriteHolder sends;
 
-    public PermittedSendProcessor(BrokerController broker, WritesInProgress writes, AnswerGate gate, HeldSends sends) {
+    public PermittedSendProcessor(
+            BrokerController broker, WritesInProgress writes, AnswerGate gate, WriteHolder sends) {
         super(broker);
         this.writes = writes;
         this.gate = gate;

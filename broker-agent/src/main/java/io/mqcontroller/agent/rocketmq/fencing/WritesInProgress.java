@@ -11,6 +11,9 @@ import java.util.concurrent.locks.LockSupport;
  * that no other replica has.
  */
 public final class WritesInProgress {
+    /** Longer than a write waits for replicas ({@code slaveTimeout}). */
+    private static final long WRITES_END_WITHIN_MS = 5_000;
+
     private final WritePermit permit;
     private final AtomicInteger running = new AtomicInteger();
     private final ThreadLocal<Boolean> begunHere = ThreadLocal.withInitial(() -> false);
@@ -40,7 +43,7 @@ public final class WritesInProgress {
     }
 
     /** Whether a write that comes now would get a ticket. */
-    boolean mayBegin() {
+    public boolean mayBegin() {
         return permit.enter() != WritePermit.REFUSED;
     }
 
@@ -56,8 +59,16 @@ public final class WritesInProgress {
         return permit.holds(ticket);
     }
 
+    /** Fails a role switch that would let a late write into a log which the next master does not have. */
+    public void awaitNoneOrThrow() {
+        if (!awaitNone(WRITES_END_WITHIN_MS)) {
+            throw new IllegalStateException(
+                    "a write that began with a permit has not ended within " + WRITES_END_WITHIN_MS + " ms");
+        }
+    }
+
     /** Waits until no write is running that saw the permit before it was revoked; false when the time is over. */
-    public boolean awaitNone(long withinMs) {
+    boolean awaitNone(long withinMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs);
         while (running.get() > 0) {
             if (System.nanoTime() - deadline > 0) {

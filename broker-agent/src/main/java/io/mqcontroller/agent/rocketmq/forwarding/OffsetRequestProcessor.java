@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.rocketmq.fencing.WriteHolder;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.mqcontroller.agent.spi.WritePermit;
@@ -31,7 +32,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 public record OffsetRequestProcessor(
         NettyRequestProcessor processor,
         WritesInProgress writes,
-        HeldSends sends,
+        WriteHolder sends,
         Supplier<Optional<FollowedMaster>> following,
         BooleanSupplier stale,
         Supplier<RemotingClient> client)

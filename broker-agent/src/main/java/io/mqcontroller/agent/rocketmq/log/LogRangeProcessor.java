@@ -12,9 +12,6 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * needs threads of its own.
  */
 public final class LogRangeProcessor implements NettyRequestProcessor {
-    /** Request code of these requests; Apache's own are far from it. */
-    public static final int REQUEST_CODE = 19_002;
-
     /** Most bytes that are sent in one answer. */
     public static final int MAX_BYTES = 4 << 20;
     /** Most bytes that are read for the checksums of one answer. */

@@ -15,9 +15,6 @@ import org.apache.rocketmq.remoting.protocol.body.KVTable;
  * after a start, and no slave copies before it has it.
  */
 public final class LogStateProcessor implements NettyRequestProcessor {
-    /** Request code of these requests; Apache's own are far from it. */
-    public static final int REQUEST_CODE = 19_005;
-
     /** RocketMQ's names for them. */
     static final String LEADS = "brokerActive";
 

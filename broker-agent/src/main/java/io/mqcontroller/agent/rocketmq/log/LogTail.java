@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.log;
 
-import io.mqcontroller.agent.rocketmq.replication.SlaveLogPreparation;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import org.apache.rocketmq.store.CommitLog;
@@ -9,7 +8,7 @@ import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 
 /**
- * Cuts off an unreadable end of a log. RocketMQ writes its log through mapped memory, and when the disk is full it goes
+ * Finds an unreadable end of a log. RocketMQ writes its log through mapped memory, and when the disk is full it goes
  * on for a while as if there were room; these pages are empty. At its next start it would cut them off. A broker that
  * becomes a slave in the same process keeps them, and refuses to cut its log to where its master's begins: no message
  * begins there.
@@ -27,23 +26,16 @@ public final class LogTail {
     }
 
     /**
-     * Cuts off the unreadable end. Nothing may be written meanwhile.
+     * Where the unreadable end begins, if there is one. Nothing may be written meanwhile.
      *
      * @param from where a message begins, or the log ends, up to which all can be read
-     * @return where the log ends now, if something was cut off
      */
-    public static OptionalLong cutUnreadable(
-            DefaultMessageStore store, long from, SlaveLogPreparation.Truncation truncation) throws Exception {
-        long fileSize = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
-        OptionalLong unreadable = firstUnreadable(
+    public static OptionalLong firstUnreadable(DefaultMessageStore store, long from) {
+        return firstUnreadable(
                 Math.max(from, store.getMinPhyOffset()),
                 store.getMaxPhyOffset(),
-                fileSize,
+                store.getMessageStoreConfig().getMappedFileSizeCommitLog(),
                 offset -> sizeAt(store.getCommitLog(), offset, true));
-        if (unreadable.isPresent()) {
-            truncation.cut(store, unreadable.getAsLong());
-        }
-        return unreadable;
     }
 
     /** Where the last whole message ends, if more follows: a slave copies in batches that end anywhere. */

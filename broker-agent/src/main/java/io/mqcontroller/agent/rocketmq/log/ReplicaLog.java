@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.runtime.AgentRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class ReplicaLog implements MasterLog {
 
     private byte[] state() throws IOException, InterruptedException {
         try {
-            return ask(RemotingCommand.createRequestCommand(LogStateProcessor.REQUEST_CODE, null));
+            return ask(RemotingCommand.createRequestCommand(AgentRequest.LOG_STATE.code(), null));
         } catch (RefusedException e) {
             if (!e.isUnknownRequest()) {
                 throw e;
@@ -137,7 +138,7 @@ public final class ReplicaLog implements MasterLog {
     }
 
     private static RemotingCommand range(Map<String, Long> fields) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(LogRangeProcessor.REQUEST_CODE, null);
+        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.LOG_RANGE.code(), null);
         fields.forEach((name, value) -> request.addExtField(name, Long.toString(value)));
         return request;
     }

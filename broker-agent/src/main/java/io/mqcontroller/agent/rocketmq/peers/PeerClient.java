@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
+import io.mqcontroller.agent.runtime.AgentRequest;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +49,7 @@ public final class PeerClient {
     }
 
     private void call(String address, byte[] question, long timeoutMs, CompletableFuture<byte[]> answer) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(PeerQuestionProcessor.REQUEST_CODE, null);
+        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.LEASE_QUESTION.code(), null);
         request.setBody(question);
         try {
             RemotingCommand response = client.get().invokeSync(address, request, timeoutMs);

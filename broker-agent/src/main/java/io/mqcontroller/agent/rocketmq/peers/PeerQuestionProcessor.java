@@ -9,9 +9,6 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** Passes a question of another replica's agent to this broker's agent, and the answer back. */
 public final class PeerQuestionProcessor implements NettyRequestProcessor {
-    /** Request code of such questions; Apache's own are far from it. */
-    public static final int REQUEST_CODE = 19_001;
-
     private final Function<byte[], CompletionStage<byte[]>> agent;
 
     public PeerQuestionProcessor(Function<byte[], CompletionStage<byte[]>> agent) {

@@ -60,7 +60,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         epochs = new EpochFile(store.getMessageStoreConfig().getStorePathEpochFile());
         epochs.initCacheFromFile();
         StoreInternals.replaceEpochFile(this, epochs);
-        preparation = new SlaveLogPreparation(store, epochs, replicaLogs, StoreTruncation::cut);
+        preparation = new SlaveLogPreparation(store, epochs, replicaLogs);
     }
 
     /** Why this slave's log can't be made to agree with its master's; empty when it can. */

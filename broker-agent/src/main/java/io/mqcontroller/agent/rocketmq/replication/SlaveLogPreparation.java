@@ -44,7 +44,6 @@ public final class SlaveLogPreparation {
     private final DefaultMessageStore store;
     private final EpochFileCache epochs;
     private final Function<String, MasterLog> masters;
-    private final Truncation truncation;
     private final LogRanges log;
     private final TruncatedTails tails;
     private volatile String problem = "";
@@ -57,22 +56,11 @@ public final class SlaveLogPreparation {
     private String master;
     private FutureTask<Optional<Plan>> planning;
 
-    /** Cuts the store's log and all that is built from it. */
-    @FunctionalInterface
-    public interface Truncation {
-        void cut(DefaultMessageStore store, long end) throws Exception;
-    }
-
     /** @param masters the log of the replica with this address */
-    public SlaveLogPreparation(
-            DefaultMessageStore store,
-            EpochFileCache epochs,
-            Function<String, MasterLog> masters,
-            Truncation truncation) {
+    public SlaveLogPreparation(DefaultMessageStore store, EpochFileCache epochs, Function<String, MasterLog> masters) {
         this.store = store;
         this.epochs = epochs;
         this.masters = masters;
-        this.truncation = truncation;
         log = new LogRanges(store);
         tails = new TruncatedTails(store);
     }
@@ -179,7 +167,7 @@ public final class SlaveLogPreparation {
                         plan.logEnd(),
                         tails.keep(plan.keep(), Instant.now()));
             }
-            truncation.cut(store, plan.keep());
+            StoreTruncation.cut(store, plan.keep());
             if (plan.keep() == 0) {
                 removeEmptyFile();
             }

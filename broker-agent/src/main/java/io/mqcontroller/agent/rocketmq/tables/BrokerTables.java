@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.runtime.AgentRequest;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
@@ -28,7 +29,7 @@ public final class BrokerTables {
 
     /** Serves the tables to slaves at a port; they ask at the broker's ports for clients. */
     public void serveAt(RemotingServer port) {
-        port.registerProcessor(ChangesServer.REQUEST_CODE, server, null);
+        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), server, null);
     }
 
     /** Copies the tables from this master from now on, and from no other broker; null: this broker is the master. */

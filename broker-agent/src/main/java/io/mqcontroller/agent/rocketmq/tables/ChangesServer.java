@@ -24,9 +24,6 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * that each slave asks all the time, and can be told at once that the role is about to be given away.
  */
 final class ChangesServer implements NettyRequestProcessor {
-    /** Request code; Apache's own are far from it. */
-    static final int REQUEST_CODE = 19_003;
-
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     /** Longest wait of an answer: with the way to the slave and back less than a second. */
     private static final long MAX_WAIT_MS = 900;

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.tables.ChangesReply;
 import io.mqcontroller.agent.tables.ChangesRequest;
 import io.mqcontroller.agent.tables.OffsetChanges;
@@ -154,7 +155,7 @@ final class MetadataSync implements Runnable {
                 known,
                 handOver,
                 caughtUp ? ASK_PERIOD_MS : 0);
-        RemotingCommand response = master.call(ChangesServer.REQUEST_CODE, null, question.toBytes());
+        RemotingCommand response = master.call(AgentRequest.METADATA_CHANGES.code(), null, question.toBytes());
         if (response.getCode() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
             hasAgent = false;
             return;

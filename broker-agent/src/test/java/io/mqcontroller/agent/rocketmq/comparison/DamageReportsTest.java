@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.runtime.AgentRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ class DamageReportsTest {
     private final DamageReports damageReports = new DamageReports("g", () -> Set.of(1L, 2L), ownDamage::add);
 
     private RemotingCommand told(Map<String, String> fields) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(DamageReports.REQUEST_CODE, null);
+        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
         fields.forEach(request::addExtField);
         return damageReports.processRequest(null, request);
     }

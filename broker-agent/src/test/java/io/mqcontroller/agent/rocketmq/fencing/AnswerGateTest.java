@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.forwarding.HeldSends;
-import io.mqcontroller.agent.rocketmq.forwarding.SendRelay;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -25,7 +23,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -48,8 +45,7 @@ class AnswerGateTest {
     private final WritePermit permit = new WritePermit();
     private final WritesInProgress writes = new WritesInProgress(permit);
     private final AnswerGate gate = new AnswerGate(writes);
-    private final HeldSends nothingKept =
-            new HeldSends(new SendRelay(() -> null, Optional::empty, SendRelay.Limits.DEFAULT), () -> null);
+    private final WriteHolder nothingKept = (ctx, request) -> false;
     private final EventLoopGroup sockets = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final DefaultEventExecutorGroup codecs = new DefaultEventExecutorGroup(1);
     private final Broker broker = new Broker();

@@ -29,12 +29,7 @@ class OffsetRequestProcessorTest {
     private Optional<FollowedMaster> following = Optional.empty();
     private boolean stale;
     private final OffsetRequestProcessor offsets = new OffsetRequestProcessor(
-            new Table(),
-            new WritesInProgress(permit),
-            new HeldSends(relay, () -> relay),
-            () -> following,
-            () -> stale,
-            next::client);
+            new Table(), new WritesInProgress(permit), relay::take, () -> following, () -> stale, next::client);
 
     /** RocketMQ's processor, which writes to this broker's own table. */
     private final class Table implements NettyRequestProcessor {

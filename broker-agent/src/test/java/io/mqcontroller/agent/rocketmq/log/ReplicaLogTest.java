@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.runtime.AgentRequest;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,10 +24,10 @@ class ReplicaLogTest {
     /** RocketMQ counts all delayed messages for its own answer, while the slave waits. */
     @Test
     void anAgentIsNotAskedForRuntimeInformation() throws Exception {
-        ReplicaLog log = logOfBrokerThatKnows(LogStateProcessor.REQUEST_CODE);
+        ReplicaLog log = logOfBrokerThatKnows(AgentRequest.LOG_STATE.code());
         assertTrue(log.leads());
         assertEquals(4_096, log.begin());
-        assertEquals(List.of(LogStateProcessor.REQUEST_CODE, LogStateProcessor.REQUEST_CODE), asked);
+        assertEquals(List.of(AgentRequest.LOG_STATE.code(), AgentRequest.LOG_STATE.code()), asked);
     }
 
     @Test

@@ -124,7 +124,7 @@ class CutLogTest extends StoreScenario {
 
     /** An empty batch names it, which the simulation relies on. */
     @Test
-    void aSlaveThatIsConnectedHearsOfAnEpochThatIsOverBeforeItsFirstBatch() {
+    void aSlaveThatIsConnectedHearsOfAnEpochThatIsOverBeforeItsFirstBatch() throws Exception {
         old.follow(next, 2);
         old.awaitAllOf(next);
         MessageStoreConfig config = next.store().getMessageStoreConfig();

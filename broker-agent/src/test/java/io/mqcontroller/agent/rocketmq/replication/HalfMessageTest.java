@@ -86,7 +86,7 @@ class HalfMessageTest extends StoreScenario {
         assertFollows(master, slave, 2);
     }
 
-    private static void assertFollows(StoreReplica following, StoreReplica leading, int epoch) {
+    private static void assertFollows(StoreReplica following, StoreReplica leading, int epoch) throws Exception {
         leading.write("late", 3);
         following.follow(leading, epoch);
         following.awaitAllOf(leading);

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
-import io.mqcontroller.agent.rocketmq.compat.HaClientWaker;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import io.mqcontroller.agent.spi.MasterRole;
+import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -53,6 +55,8 @@ public final class StoreReplica implements AutoCloseable {
     private final long id;
     private DefaultMessageStore store;
     private ConfirmedHaService replication;
+    private StoreRoleSwitch roles;
+    private RecordingBroker broker;
     private volatile boolean silent;
     private volatile boolean inSyncStateSet = true;
 
@@ -104,22 +108,24 @@ public final class StoreReplica implements AutoCloseable {
         // So that tests with three replicas have both ways of confirming.
         config.setFlushDiskType(id == 3 ? FlushDiskType.SYNC_FLUSH : FlushDiskType.ASYNC_FLUSH);
         config.setBrokerRole(role);
-        BrokerConfig broker = new BrokerConfig();
-        broker.setBrokerId(brokerId);
-        broker.setEnableControllerMode(true);
-        broker.setBrokerIP1("127.0.0.1");
+        BrokerConfig identity = new BrokerConfig();
+        identity.setBrokerId(brokerId);
+        identity.setEnableControllerMode(true);
+        identity.setBrokerIP1("127.0.0.1");
         // Stores share a table that they fill when they are made.
         synchronized (StoreReplica.class) {
             store = new DefaultMessageStore(
                     config,
                     new BrokerStatsManager("c", true),
                     (topic, queue, offset, tags, time, bits, properties) -> {},
-                    broker,
+                    identity,
                     new ConcurrentHashMap<>());
         }
         replication =
                 new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
         StoreSetup.apply(store, replication);
+        broker = new RecordingBroker(store);
+        roles = new StoreRoleSwitch(store, replication, broker);
         assertTrue(store.load());
         store.start();
         replication.setLocalBrokerId(id);
@@ -165,27 +171,20 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     public void lead(int epoch, Set<Long> syncStateSet) throws Exception {
-        replication.setSyncStateSet(syncStateSet);
-        assertTrue(replication.changeToMaster(epoch));
-        store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
-        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SYNC_MASTER);
+        roles.becomeMaster(new MasterRole(id, epoch, new TreeSet<>(syncStateSet)));
     }
 
     /** The controllers elect it again, as after a switch-over that is called off: its slaves stay connected. */
-    void leadOn(int epoch) {
-        assertTrue(replication.changeToMasterWhenLastRoleIsMaster(epoch));
+    void leadOn(int epoch) throws Exception {
+        lead(epoch, replication.getSyncStateSet());
     }
 
-    void follow(StoreReplica master, int epoch) {
+    void follow(StoreReplica master, int epoch) throws Exception {
         follow(master, epoch, master.store.getMessageStoreConfig().getHaListenPort());
     }
 
-    void follow(StoreReplica master, int epoch, int haPort) {
-        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
-        store.getBrokerConfig().setBrokerId(id);
-        replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
-        assertTrue(replication.changeToSlave(master.address(), epoch, id));
-        copyFrom(haPort);
+    void follow(StoreReplica master, int epoch, int haPort) throws Exception {
+        roles.becomeSlave(new SlaveRole(id, epoch, master.id, master.address(), "127.0.0.1:" + haPort));
     }
 
     /** For its next connection. */
@@ -200,6 +199,8 @@ public final class StoreReplica implements AutoCloseable {
             client.shutdown();
             return true;
         });
+        // Or following the same master again would leave the connection as it is.
+        roles = new StoreRoleSwitch(store, replication, broker);
     }
 
     /** Takes batches as RocketMQ's client does. They end anywhere, and so does what all slaves have confirmed. */
@@ -258,9 +259,7 @@ public final class StoreReplica implements AutoCloseable {
         within(this + " has all of " + master)
                 .pollInterval(master.silent ? 200 : 20, TimeUnit.MILLISECONDS)
                 .until(() -> {
-                    if (replication.getHAClient().getCurrentState() == HAConnectionState.READY) {
-                        StoreInternals.copyThread(replication.getHAClient()).ifPresent(HaClientWaker::wake);
-                    }
+                    roles.connectNow();
                     // Before that the ends may be equal by chance.
                     return replication.getHAClient().getCurrentState() == HAConnectionState.TRANSFER
                             && ranges().end() == master.ranges().end();
@@ -295,6 +294,14 @@ public final class StoreReplica implements AutoCloseable {
 
     public DefaultMessageStore store() {
         return store;
+    }
+
+    StoreRoleSwitch roles() {
+        return roles;
+    }
+
+    RecordingBroker broker() {
+        return broker;
     }
 
     ConfirmedHaService replication() {

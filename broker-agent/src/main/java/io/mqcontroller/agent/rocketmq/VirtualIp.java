@@ -6,17 +6,21 @@ import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.BrokerConfig;
 
-/** Moves the master's address to this broker's machine and away from it, as the broker's role changes. Without one it does nothing. */
-final class MovingAddress implements AutoCloseable {
-    private final AgentBrokerController broker;
+/** Moves the group's virtual IP ({@code masterAddress}) to this broker's machine and away from it, as the broker's role changes. Without one it does nothing. */
+final class VirtualIp implements AutoCloseable {
+    private final BrokerController broker;
+    private final Supplier<String> ownAddress;
     /** Null: there is none. */
     private final MasterAddress address;
 
     /** @param address empty: there is none */
-    MovingAddress(AgentBrokerController broker, String address, WritePermit permit) {
+    VirtualIp(BrokerController broker, Supplier<String> ownAddress, String address, WritePermit permit) {
         this.broker = broker;
+        this.ownAddress = ownAddress;
         this.address = address.isEmpty()
                 ? null
                 : new MasterAddress(
@@ -42,7 +46,7 @@ final class MovingAddress implements AutoCloseable {
     String registeredAddress() {
         return address != null && address.isHeld()
                 ? address.address() + ":" + broker.getNettyServerConfig().getListenPort()
-                : broker.ownAddress();
+                : ownAddress.get();
     }
 
     /** @param leading null: the broker is a slave */
@@ -59,10 +63,7 @@ final class MovingAddress implements AutoCloseable {
         BrokerConfig config = broker.getBrokerConfig();
         broker.getScheduledExecutorService().execute(() -> broker.getBrokerOuterAPI()
                 .unregisterBrokerAll(
-                        config.getBrokerClusterName(),
-                        broker.ownAddress(),
-                        config.getBrokerName(),
-                        leading.brokerId()));
+                        config.getBrokerClusterName(), ownAddress.get(), config.getBrokerName(), leading.brokerId()));
     }
 
     /** The broker has given its role back. */

@@ -1,6 +1,8 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import java.util.function.Supplier;
 
 /**
@@ -9,23 +11,22 @@ import java.util.function.Supplier;
  *
  * @param status of the agent; null before its start
  */
-record Staleness(Supplier<AgentStatus> status, RocketMqBrokerReplica replica) {
+public record Staleness(Supplier<AgentStatus> status, StoreRoleSwitch roles, BrokerTables tables) {
     /** False only for a member of the SyncStateSet that is master, or has copied its master's tables. */
-    boolean ofOffsets() {
+    public boolean ofOffsets() {
         AgentStatus now = status.get();
-        boolean hasTables = replica.leading() != null
-                || (replica.following() != null && replica.tables().complete());
+        boolean hasTables = roles.leading() != null || (roles.following() != null && tables.complete());
         return now == null || !isMember(now) || !hasTables;
     }
 
     /** Whether RocketMQ still takes this broker for the master, though it was replaced and has nobody to follow. */
-    boolean ofRole() {
+    public boolean ofRole() {
         AgentStatus now = status.get();
-        return replica.leading() != null && now.master() == 0 && !isMember(now);
+        return roles.leading() != null && now.master() == 0 && !isMember(now);
     }
 
     /** Of the SyncStateSet, as far as the agent knows. */
-    static boolean isMember(AgentStatus status) {
+    public static boolean isMember(AgentStatus status) {
         return status.confirmed() != null && status.confirmed().members().contains(status.brokerId());
     }
 }

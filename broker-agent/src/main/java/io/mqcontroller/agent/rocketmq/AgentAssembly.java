@@ -1,0 +1,256 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.companion.Companion;
+import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
+import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
+import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
+import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
+import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
+import io.mqcontroller.agent.rocketmq.peers.PeerClient;
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
+import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
+import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.rocketmq.replication.StoreSetup;
+import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
+import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.spi.WritePermit;
+import io.mqcontroller.agent.store.StoreFiles;
+import io.mqcontroller.agent.store.SyncedCopies;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.controller.ReplicasManager;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.hook.PutMessageHook;
+
+/** Builds the parts of the agent around a broker whose store exists but is not loaded yet, and starts and stops them in order. */
+final class AgentAssembly {
+    private static final long CONNECT_PERIOD_MS = 200;
+    private static final long REPLICA_LOG_TIMEOUT_MS = 3_000;
+
+    private final BrokerController broker;
+    private final Supplier<String> ownAddress;
+    private final ControllerAccess login;
+    private final AgentConfig config;
+    private final WritePermit permit = new WritePermit(this::revokedEpoch);
+    private final WritesInProgress writes = new WritesInProgress(permit);
+    /** Outlives the broker's own timer, which RocketMQ stops before it closes the store. */
+    private final ScheduledExecutorService housekeeping =
+            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-small-files"));
+
+    private final MasterServices services;
+    private final VirtualIp virtualIp;
+    private final SmallFileSync smallFiles;
+    private final GroupMembers members;
+    private final ClientForwarding forwarding;
+    private final ConfirmedHaService replication;
+    private final BrokerTables tables;
+    private final StoreRoleSwitch roles;
+    private final StoreHealth health;
+    private final DamageReports damageReports;
+    private final Optional<LogComparer> comparer;
+    private final PeerClient peers;
+    private final RocketMqBrokerReplica replica;
+    private final BrokerAgent agent;
+    /** Empty until the broker runs, and if none is wanted. */
+    private volatile Optional<BrokerCompanion> companion = Optional.empty();
+
+    /** @param ownAddress reaches this broker whatever its role is */
+    AgentAssembly(BrokerController broker, Supplier<String> ownAddress, ControllerAccess login, Properties properties) {
+        this.broker = broker;
+        this.ownAddress = ownAddress;
+        this.login = login;
+        BrokerConfig names = broker.getBrokerConfig();
+        DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
+        config = AgentConfig.of(host(), properties);
+        services = new MasterServices(broker, writes);
+        virtualIp = new VirtualIp(broker, ownAddress, config.masterAddress(), permit);
+        smallFiles = new SmallFileSync(new SyncedCopies(StoreFiles.of(properties)), housekeeping);
+        members = new GroupMembers(broker, ownAddress);
+        forwarding = new ClientForwarding(
+                this::client,
+                new ClientForwarding.Masters(writes::mayBegin, ownAddress, this::otherMaster),
+                config.relaySendsAtStopMs());
+        replication = new ConfirmedHaService(
+                this::checkSlavesSoon,
+                master -> new ReplicaLog(client(), master, REPLICA_LOG_TIMEOUT_MS),
+                this::isInSyncStateSet);
+        StoreSetup.apply(store, replication);
+        tables = new BrokerTables(broker, this::isMaster);
+        roles = new StoreRoleSwitch(
+                store, replication, new BrokerRoleSteps(broker, writes, services, tables, virtualIp, smallFiles));
+        health = StoreHealth.of(store);
+        damageReports = new DamageReports(names.getBrokerName(), replication::getSyncStateSet, this::onDamageFound);
+        comparer = comparerOf(store);
+        peers = new PeerClient(this::client);
+        replica = new RocketMqBrokerReplica(
+                new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer),
+                tables,
+                writes,
+                forwarding,
+                peers);
+        agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
+    }
+
+    private AgentConfig.Host host() {
+        return new AgentConfig.Host(
+                broker.getBrokerConfig().getBrokerClusterName(),
+                broker.getBrokerConfig().getBrokerName(),
+                ownAddress.get(),
+                broker.getHAServerAddr(),
+                Path.of(broker.getMessageStoreConfig().getStorePathBrokerIdentity()));
+    }
+
+    private Optional<LogComparer> comparerOf(DefaultMessageStore store) {
+        if (config.logComparisonBytesPerSecond() <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new LogComparer(
+                new LogComparer.Host(
+                        store, roles::following, members::others, this::client, damageReports, new BrokerLog()),
+                config.logComparisonBytesPerSecond()));
+    }
+
+    private RemotingClient client() {
+        return broker.getBrokerOuterAPI().getRemotingClient();
+    }
+
+    private void checkSlavesSoon() {
+        agent.lookSoon();
+    }
+
+    private boolean isInSyncStateSet() {
+        return Staleness.isMember(agent.status());
+    }
+
+    private boolean isMaster() {
+        return roles.leading() != null;
+    }
+
+    private void onDamageFound(ByteRange range) {
+        comparer.ifPresent(present -> present.foundByOther(range));
+    }
+
+    private long revokedEpoch() {
+        Optional<BrokerCompanion> running = companion;
+        return running.isPresent() ? running.get().revokedEpoch() : 0;
+    }
+
+    /** The master of this group, if it is another broker. */
+    private Optional<String> otherMaster() {
+        if (!virtualIp.isUsed()) {
+            return members.otherMaster();
+        }
+        // Name servers know the master by the virtual IP, which may still be on this machine.
+        return Optional.ofNullable(roles.following())
+                .map(SlaveRole::masterAddress)
+                .or(() -> companion.flatMap(BrokerCompanion::successor));
+    }
+
+    BrokerAgent agent() {
+        return agent;
+    }
+
+    StoreRoleSwitch roles() {
+        return roles;
+    }
+
+    String registeredAddress() {
+        return virtualIp.registeredAddress();
+    }
+
+    List<PutMessageHook> putMessageHooks() {
+        return List.of(new PermitHook(writes, health, services::areRunning), new SentBackHook(writes));
+    }
+
+    /** Needs RocketMQ's own processors to be registered. */
+    void registerProcessors() {
+        RequestRouting routing = new RequestRouting(broker, this::client, tables);
+        routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
+        routing.serveAgentRequests(agent, damageReports);
+    }
+
+    ReplicasManager replicasManager() {
+        return new AgentReplicasManager(broker, ownAddress, agent, roles, this::takePortBack, this::stopAgent);
+    }
+
+    void schedulePeriodicTasks() {
+        ScheduledExecutorService timer = broker.getScheduledExecutorService();
+        timer.scheduleWithFixedDelay(roles::connectNow, CONNECT_PERIOD_MS, CONNECT_PERIOD_MS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(replication::removeExpiredTails, 1, 1, TimeUnit.HOURS);
+        timer.scheduleWithFixedDelay(replication::disconnectOvertakenSlaves, 1, 1, TimeUnit.SECONDS);
+        smallFiles.start();
+    }
+
+    /** The companion of a killed predecessor may hold the port, for clients that have not found the new master yet. */
+    private void takePortBack() {
+        try {
+            if (Companion.takePortBack(BrokerCompanion.processFile(broker), BrokerCompanion.port(broker))) {
+                forwarding.beginSwitchover();
+            }
+        } catch (IOException e) {
+            new BrokerLog().warn("the process beside the last broker with this store has kept its port", e);
+        }
+    }
+
+    /** Needs the broker's ports to be open: a broker that clients cannot reach must not be elected. */
+    void start() throws IOException {
+        comparer.ifPresent(LogComparer::start);
+        virtualIp.start();
+        agent.start();
+        if (config.companion()) {
+            companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
+        }
+    }
+
+    /** Gives the role back first. The broker is then stopped, whether or not that succeeded. */
+    void stop(Runnable stopBroker) {
+        companion.ifPresent(BrokerCompanion::brokerStops);
+        try {
+            OrderlyStop.giveRoleBack(agent, replica, forwarding, virtualIp);
+        } finally {
+            services.close(housekeeping);
+            comparer.ifPresent(LogComparer::close);
+            try {
+                stopBroker.run();
+            } finally {
+                housekeeping.shutdown();
+            }
+        }
+    }
+
+    void closeStore(Runnable closeStore) {
+        OrderlyStop.closeStore(broker, forwarding, closeStore);
+    }
+
+    private void stopAgent() {
+        agent.close();
+        tables.close();
+        peers.close();
+    }
+
+    /** Releases what clients depend on until the store is closed and nothing is forwarded any more. */
+    void releaseAddresses() {
+        virtualIp.close();
+        companion.ifPresent(BrokerCompanion::close);
+    }
+}

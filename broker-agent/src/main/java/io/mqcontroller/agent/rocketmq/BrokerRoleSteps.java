@@ -1,0 +1,55 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
+import io.mqcontroller.agent.spi.MasterRole;
+import java.util.Optional;
+import org.apache.rocketmq.broker.BrokerController;
+
+/** Carries out the broker's half of a role switch, in the order that {@link StoreRoleSwitch} gives. */
+record BrokerRoleSteps(
+        BrokerController broker,
+        WritesInProgress writes,
+        MasterServices services,
+        BrokerTables tables,
+        VirtualIp virtualIp,
+        SmallFileSync smallFiles)
+        implements StoreRoleSwitch.Broker {
+    /** How long the broker's own writes may take to end: they are not counted, but no new ones begin. */
+    private static final long OWN_WRITES_END_WITHIN_MS = 30;
+
+    @Override
+    public void stopWriting() throws InterruptedException {
+        services.stop();
+        writes.awaitNoneOrThrow();
+        Thread.sleep(OWN_WRITES_END_WITHIN_MS);
+    }
+
+    @Override
+    public void replicateMetadataFrom(Optional<String> masterAddress) {
+        tables.follow(masterAddress.orElse(null));
+    }
+
+    @Override
+    public void prepareMasterServices() {
+        services.prepare();
+    }
+
+    @Override
+    public void startMasterServices() {
+        services.start();
+    }
+
+    /** Until its first role a broker is fenced: it neither registers nor serves reads. */
+    @Override
+    public void announce(int epoch, Optional<MasterRole> leading) {
+        // Name servers take the topics of a new master only under a version that is newer than the last master's.
+        broker.getTopicConfigManager().getDataVersion().nextVersion(epoch);
+        virtualIp.follow(leading.orElse(null));
+        smallFiles.syncSoon();
+        broker.getReplicasManager().setFenced(false);
+        broker.getReplicasManager().registerBrokerWhenRoleChange();
+    }
+}

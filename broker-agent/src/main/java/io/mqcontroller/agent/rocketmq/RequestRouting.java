@@ -1,0 +1,76 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
+import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
+import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
+import io.mqcontroller.agent.rocketmq.fencing.WriteHolder;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
+import io.mqcontroller.agent.rocketmq.forwarding.OffsetRequestProcessor;
+import io.mqcontroller.agent.rocketmq.forwarding.ReadRequestProcessor;
+import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
+import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
+import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.remoting.RemotingServer;
+
+/** Registers the agent's request processors on both client ports of a broker. */
+record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, BrokerTables tables) {
+    private static final int MAX_WAITING_LOG_READS = 64;
+
+    /** Writes need the permit, and consumers a broker that is not stale. */
+    void guardClientRequests(WritesInProgress writes, WriteHolder held, Staleness staleness) {
+        AnswerGate gate = new AnswerGate(writes);
+        PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, held);
+        sends.registerSendMessageHook(broker.getSendMessageHookList());
+        sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
+        for (RemotingServer port : ports()) {
+            ClientRequests.take(
+                    port,
+                    sends,
+                    stock -> new PermittedProcessor(stock, writes, gate, held),
+                    stock -> new OffsetRequestProcessor(
+                            stock, writes, held, tables::master, staleness::ofOffsets, client),
+                    stock -> new ReadRequestProcessor(stock, staleness::ofRole));
+        }
+    }
+
+    void serveAgentRequests(BrokerAgent agent, DamageReports damageReports) {
+        // One range at a time, so that clients keep the disk.
+        ExecutorService logReader = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS),
+                BrokerAgent.daemons("mqagent-log-reader"));
+        LogRanges log = new LogRanges(StoreInternals.innermost(broker.getMessageStore()));
+        for (RemotingServer port : ports()) {
+            port.registerProcessor(
+                    AgentRequest.LEASE_QUESTION.code(), new PeerQuestionProcessor(agent::askedByPeer), null);
+            port.registerProcessor(AgentRequest.LOG_RANGE.code(), new LogRangeProcessor(log), logReader);
+            tables.serveAt(port);
+            port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), damageReports, logReader);
+            port.registerProcessor(
+                    AgentRequest.LOG_STATE.code(), new LogStateProcessor(broker::isSpecialServiceRunning, log), null);
+        }
+    }
+
+    private List<RemotingServer> ports() {
+        return List.of(broker.getRemotingServer(), broker.getFastRemotingServer());
+    }
+}

@@ -1,0 +1,40 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.store.SyncedCopies;
+import java.io.IOException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Updates the synced copies of the store's small files each second, and after each role switch. */
+final class SmallFileSync {
+    private final SyncedCopies copies;
+    private final ScheduledExecutorService thread;
+    /** Belongs to {@link #thread}. */
+    private boolean failing;
+
+    SmallFileSync(SyncedCopies copies, ScheduledExecutorService thread) {
+        this.copies = copies;
+        this.thread = thread;
+    }
+
+    void start() {
+        thread.scheduleWithFixedDelay(this::sync, 1, 1, TimeUnit.SECONDS);
+    }
+
+    void syncSoon() {
+        thread.execute(this::sync);
+    }
+
+    private void sync() {
+        try {
+            copies.update();
+            failing = false;
+        } catch (IOException e) {
+            // Once, not each second: the disk may be full for hours.
+            if (!failing) {
+                new BrokerLog().warn("small files of the store can't be copied; a power cut may damage them", e);
+            }
+            failing = true;
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import io.mqcontroller.agent.rocketmq.compat.HaClientWaker;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogTail;
+import io.mqcontroller.agent.spi.MasterRole;
+import io.mqcontroller.agent.spi.SlaveRole;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+
+/**
+ * Switches a store between master and slave, and calls the {@link Broker} around it at the right steps. Switches come from one
+ * thread; the role may be read from any. A switch that failed leaves no role, and can be repeated.
+ */
+public final class StoreRoleSwitch {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final long NOTHING_WRITTEN = -1;
+
+    private final DefaultMessageStore store;
+    private final ConfirmedHaService replication;
+    private final Broker broker;
+    /** On a master: the end of its log when its disk was last found to take writes. */
+    private volatile long readableUntil = NOTHING_WRITTEN;
+
+    private volatile SlaveRole following;
+    private volatile MasterRole leading;
+
+    /** The steps of a switch that lie outside the store. Each may block, and is safe to repeat. */
+    public interface Broker {
+        /** Returns when nothing can be appended any more, neither for a client nor by a service of the broker. */
+        void stopWriting() throws InterruptedException;
+
+        /** Replicates the broker metadata from this master from now on; empty: from none. */
+        void replicateMetadataFrom(Optional<String> masterAddress);
+
+        /** Prepares the services that begin to write as soon as the store has the master's role. */
+        void prepareMasterServices();
+
+        void startMasterServices();
+
+        /** Publishes the new role to name servers and clients. */
+        void announce(int epoch, Optional<MasterRole> leading);
+    }
+
+    public StoreRoleSwitch(DefaultMessageStore store, ConfirmedHaService replication, Broker broker) {
+        this.store = store;
+        this.replication = replication;
+        this.broker = broker;
+    }
+
+    /** The role of this store as master; null: it has none. */
+    public MasterRole leading() {
+        return leading;
+    }
+
+    /** The role of this store as slave; null: it has none. */
+    public SlaveRole following() {
+        return following;
+    }
+
+    public void becomeMaster(MasterRole role) throws Exception {
+        replication.setLocalBrokerId(role.brokerId());
+        replication.setSyncStateSet(role.syncStateSet());
+        boolean wasMaster = leading != null;
+        leaveRole();
+        if (wasMaster) {
+            require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
+        } else {
+            broker.replicateMetadataFrom(Optional.empty());
+            require(atOnce(() -> replication.changeToMaster(role.epoch())), "master", role.epoch());
+            store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
+            readableUntil = store.getMaxPhyOffset();
+            broker.prepareMasterServices();
+            store.getMessageStoreConfig().setBrokerRole(BrokerRole.SYNC_MASTER);
+            broker.startMasterServices();
+        }
+        leading = role;
+        broker.announce(role.epoch(), Optional.of(role));
+    }
+
+    public void becomeSlave(SlaveRole role) throws Exception {
+        SlaveRole before = following;
+        leaveRole();
+        replication.setLocalBrokerId(role.brokerId());
+        if (before != null && hasSameMaster(before, role)) {
+            require(
+                    replication.changeToSlaveWhenMasterNotChange(role.masterAddress(), role.epoch()),
+                    "slave",
+                    role.epoch());
+        } else {
+            // First: a write that has seen the permit must still wait for replicas, as on a master.
+            broker.stopWriting();
+            store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
+            store.getBrokerConfig().setBrokerId(role.brokerId());
+            broker.replicateMetadataFrom(Optional.of(role.masterAddress()));
+            truncateUnreadableTail();
+            // Epochs that began in a part of the log that a crash has lost would count as written.
+            replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
+            require(
+                    atOnce(() -> replication.changeToSlave(role.masterAddress(), role.epoch(), role.brokerId())),
+                    "slave",
+                    role.epoch());
+        }
+        following = role;
+        followHaAddress(role.masterHaAddress());
+        broker.announce(role.epoch(), Optional.empty());
+    }
+
+    /** Sets the address from which a slave replicates; an empty one is not known yet. */
+    public void followHaAddress(String masterHaAddress) {
+        if (!masterHaAddress.isEmpty()) {
+            replication.updateHaMasterAddress(masterHaAddress);
+            connectNow();
+        }
+    }
+
+    /** Makes a disconnected slave connect now. RocketMQ waits 5 s between attempts; a new master is usually ready much sooner. */
+    public void connectNow() {
+        HAClient client = replication.getHAClient();
+        if (following != null && client != null && client.getCurrentState() == HAConnectionState.READY) {
+            StoreInternals.copyThread(client).ifPresent(HaClientWaker::wake);
+        }
+    }
+
+    /** Records that the disk took a write after the log had reached this offset. */
+    public synchronized void noteReadable(long end) {
+        if (leading != null) {
+            readableUntil = end;
+        }
+    }
+
+    private synchronized void leaveRole() {
+        following = null;
+        leading = null;
+    }
+
+    /** Checks only what was written as master: a slave's log grows in batches that end anywhere. */
+    private void truncateUnreadableTail() {
+        if (readableUntil == NOTHING_WRITTEN) {
+            return;
+        }
+        OptionalLong end = LogTail.firstUnreadable(store, readableUntil);
+        if (end.isPresent()) {
+            StoreTruncation.cut(store, end.getAsLong());
+            LOG.warn("agent: the log can't be read from {} on, and ends there now", end.getAsLong());
+        }
+        readableUntil = NOTHING_WRITTEN;
+    }
+
+    private boolean atOnce(Callable<Boolean> change) throws Exception {
+        Optional<HaClientWaker> copying = StoreInternals.copyThread(replication.getHAClient());
+        return copying.isPresent() ? copying.get().awakeDuring(change) : change.call();
+    }
+
+    private static boolean hasSameMaster(SlaveRole before, SlaveRole now) {
+        return before.masterId() == now.masterId()
+                && before.masterAddress().equals(now.masterAddress())
+                && before.masterHaAddress().equals(now.masterHaAddress());
+    }
+
+    private static void require(boolean done, String role, int epoch) {
+        if (!done) {
+            throw new IllegalStateException("replication did not switch to " + role + " under epoch " + epoch
+                    + "; store.log has the cause, usually a newer epoch in the epoch file");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import io.mqcontroller.agent.spi.MasterRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.rocketmq.store.DefaultMessageStore;
+
+/** Records the broker's steps of a role switch, each with the store's role at that moment, and fails one on request. */
+final class RecordingBroker implements StoreRoleSwitch.Broker {
+    private final DefaultMessageStore store;
+    private final List<String> steps = new ArrayList<>();
+    private Optional<String> failing = Optional.empty();
+
+    RecordingBroker(DefaultMessageStore store) {
+        this.store = store;
+    }
+
+    /** The steps since the last call. */
+    List<String> takeSteps() {
+        List<String> taken = List.copyOf(steps);
+        steps.clear();
+        return taken;
+    }
+
+    void failOnceAt(String step) {
+        failing = Optional.of(step);
+    }
+
+    @Override
+    public void stopWriting() {
+        step("stop writing");
+    }
+
+    @Override
+    public void replicateMetadataFrom(Optional<String> masterAddress) {
+        step("metadata from " + masterAddress.orElse("none"));
+    }
+
+    @Override
+    public void prepareMasterServices() {
+        step("prepare services");
+    }
+
+    @Override
+    public void startMasterServices() {
+        step("start services");
+    }
+
+    @Override
+    public void announce(int epoch, Optional<MasterRole> leading) {
+        step("announce " + (leading.isPresent() ? "master" : "slave") + " " + epoch);
+    }
+
+    private void step(String name) {
+        if (failing.filter(name::equals).isPresent()) {
+            failing = Optional.empty();
+            throw new IllegalStateException(name + " failed");
+        }
+        steps.add(name + " as " + store.getMessageStoreConfig().getBrokerRole());
+    }
+}

@@ -1,0 +1,108 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("stores")
+class StoreRoleSwitchTest extends StoreScenario {
+    private StoreReplica first;
+    private StoreReplica second;
+
+    @BeforeEach
+    void replicate() throws Exception {
+        first = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        second = new StoreReplica(folder.resolve("2"), 2, replicas).open();
+        first.lead(1, Set.of(1L));
+        first.write("message", 10);
+        second.follow(first, 1);
+        second.awaitAllOf(first);
+        replicas.values().forEach(replica -> replica.broker().takeSteps());
+    }
+
+    @Test
+    void aSwitchoverTakesItsStepsInOrder() throws Exception {
+        second.lead(2, Set.of(2L));
+        first.follow(second, 2);
+
+        assertEquals(
+                List.of(
+                        "metadata from none as SLAVE",
+                        "prepare services as SLAVE",
+                        "start services as SYNC_MASTER",
+                        "announce master 2 as SYNC_MASTER"),
+                second.broker().takeSteps());
+        assertEquals(
+                List.of("stop writing as SYNC_MASTER", "metadata from replica-2 as SLAVE", "announce slave 2 as SLAVE"),
+                first.broker().takeSteps());
+    }
+
+    @Test
+    void aNewEpochOfTheSameMasterIsOnlyAnnounced() throws Exception {
+        first.leadOn(2);
+        second.follow(first, 2);
+
+        assertEquals(List.of("announce master 2 as SYNC_MASTER"), first.broker().takeSteps());
+        assertEquals(List.of("announce slave 2 as SLAVE"), second.broker().takeSteps());
+        assertReplicates(first, second);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"metadata from none", "start services", "announce master 2"})
+    void aFailedPromotionCanBeRepeated(String step) throws Exception {
+        second.broker().failOnceAt(step);
+        assertThrows(IllegalStateException.class, () -> second.lead(2, Set.of(2L)));
+
+        second.lead(2, Set.of(2L));
+        first.follow(second, 2);
+        assertReplicates(second, first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"metadata from none", "start services", "announce master 2"})
+    void aReplicaWhosePromotionFailedFollowsTheOldMasterAgain(String step) throws Exception {
+        second.broker().failOnceAt(step);
+        assertThrows(IllegalStateException.class, () -> second.lead(2, Set.of(2L)));
+
+        first.leadOn(3);
+        second.follow(first, 3);
+        assertReplicates(first, second);
+    }
+
+    @Test
+    void anOlderEpochIsRejectedAndLeavesNoRole() {
+        IllegalStateException rejected = assertThrows(IllegalStateException.class, () -> second.lead(0, Set.of(2L)));
+
+        assertTrue(rejected.getMessage().contains("master under epoch 0"), rejected::getMessage);
+        assertNull(second.roles().leading());
+        assertNull(second.roles().following());
+    }
+
+    @Test
+    void aFormerMasterTruncatesWhatItsDiskDidNotTake() throws Exception {
+        second.lead(2, Set.of(2L));
+        long end = first.ranges().end();
+        first.write("lost", 3);
+        first.zeroFrom(end + 1);
+
+        first.follow(second, 2);
+
+        assertEquals(end, first.ranges().end());
+        assertReplicates(second, first);
+    }
+
+    private static void assertReplicates(StoreReplica master, StoreReplica slave) {
+        master.write("later", 5);
+        slave.awaitAllOf(master);
+        slave.assertSameAs(master);
+    }
+}

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -125,8 +127,8 @@ class LayersTest {
                 .that()
                 .resideInAPackage(ROOT + "rocketmq..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("com.google..", "io.mqcontroller.proto..")
+                .dependOnClassesThat(resideInAnyPackage("com.google..", "io.mqcontroller.proto..")
+                        .and(resideOutsideOfPackage("io.mqcontroller.proto.config..")))
                 .check(CLASSES);
     }
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.store;
 
 import io.mqcontroller.agent.store.Finding.Remedy;
+import io.mqcontroller.proto.config.StoreFiles;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Checks a store for faults that would keep a broker in controller mode from loading it, or make it load less than
@@ -75,20 +74,9 @@ public final class StoreCheck {
         return needed;
     }
 
-    /** The length of the commit log's files, if there are any and all have the same. */
-    static Optional<Long> commitLogFileBytes(StoreFiles store) {
-        List<Long> lengths = store.commitLogs().stream()
-                .flatMap(folder -> filesIn(folder).stream())
-                .map(StoreCheck::length)
-                .filter(length -> length > 0)
-                .distinct()
-                .toList();
-        return lengths.size() == 1 ? Optional.of(lengths.get(0)) : Optional.empty();
-    }
-
     /** DLedger mode keeps its messages in a log of its own, which RocketMQ does not read in controller mode. */
     private void dledgerLog() {
-        Optional<Path> dledger = list(store.root(), Files::isDirectory).stream()
+        Optional<Path> dledger = StoreFiles.list(store.root(), Files::isDirectory).stream()
                 .filter(folder -> folder.getFileName().toString().startsWith("dledger-"))
                 .findFirst();
         if (dledger.isEmpty()) {
@@ -109,7 +97,7 @@ public final class StoreCheck {
     }
 
     private void commitLog() {
-        boolean alike = commitLogFileBytes(store).isPresent();
+        boolean alike = store.commitLogFileBytesInUse().isPresent();
         for (Path folder : store.commitLogs()) {
             wrongLength(folder, store.commitLogFileBytes())
                     .ifPresent(file -> refuse(file, alike && length(file) > 0 ? otherKey(file) : noWholeFile(file)));
@@ -130,8 +118,8 @@ public final class StoreCheck {
 
     private void consumeQueues() {
         long expected = store.consumeQueueFileBytes();
-        for (Path topic : list(store.consumeQueues(), Files::isDirectory)) {
-            for (Path queue : list(topic, Files::isDirectory)) {
+        for (Path topic : StoreFiles.list(store.consumeQueues(), Files::isDirectory)) {
+            for (Path queue : StoreFiles.list(topic, Files::isDirectory)) {
                 Optional<Path> wrong = wrongLength(queue, expected);
                 if (wrong.isPresent()) {
                     refuse(
@@ -266,18 +254,7 @@ public final class StoreCheck {
     }
 
     private static List<Path> filesIn(Path folder) {
-        return list(folder, Files::isRegularFile);
-    }
-
-    private static List<Path> list(Path folder, Predicate<Path> wanted) {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(wanted).sorted().toList();
-        } catch (IOException e) {
-            throw unreadable(folder, e);
-        }
+        return StoreFiles.list(folder, Files::isRegularFile);
     }
 
     private static long length(Path file) {

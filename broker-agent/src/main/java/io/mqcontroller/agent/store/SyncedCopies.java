@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.store;
 
+import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 /**
  * Configuration files: {@code key=value} lines, as RocketMQ's programs read them and as editors and people save them.
  *
- * <p>Pure functions of a file's bytes. Imports the JDK alone.
+ * <p>{@link io.mqcontroller.proto.config.BrokerConf} also reads the broker store that its file names, whose layout is {@link
+ * io.mqcontroller.proto.config.StoreFiles}. Nothing here writes. Imports the JDK alone.
  */
 package io.mqcontroller.proto.config;

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.store;
+package io.mqcontroller.proto.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -1,10 +1,15 @@
-package io.mqcontroller.agent.store;
+package io.mqcontroller.proto.config;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,12 +49,43 @@ public record StoreFiles(
                 (queueBytes + CONSUME_QUEUE_ENTRY_BYTES - 1) / CONSUME_QUEUE_ENTRY_BYTES * CONSUME_QUEUE_ENTRY_BYTES);
     }
 
-    Path config() {
+    public Path config() {
         return root.resolve("config");
     }
 
-    Path consumeQueues() {
+    public Path consumeQueues() {
         return root.resolve("consumequeue");
+    }
+
+    /**
+     * The size of the commit log's files on disk, if there are any and all have the same size.
+     *
+     * @throws UncheckedIOException if a directory can't be read
+     */
+    public Optional<Long> commitLogFileBytesInUse() {
+        List<Long> lengths = commitLogs.stream()
+                .flatMap(directory -> list(directory, Files::isRegularFile).stream())
+                .map(file -> file.toFile().length())
+                .filter(length -> length > 0)
+                .distinct()
+                .toList();
+        return lengths.size() == 1 ? Optional.of(lengths.get(0)) : Optional.empty();
+    }
+
+    /**
+     * The wanted entries of a directory, sorted; empty if the directory does not exist.
+     *
+     * @throws UncheckedIOException if it can't be read
+     */
+    public static List<Path> list(Path directory, Predicate<Path> wanted) {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(wanted).sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(directory + " can't be read: " + e, e);
+        }
     }
 
     private static List<Path> paths(String text) {

@@ -1,7 +1,5 @@
-package io.mqcontroller.agent.store;
+package io.mqcontroller.proto.config;
 
-import io.mqcontroller.proto.config.ConfigFile;
-import io.mqcontroller.proto.config.EditDistance;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -154,7 +152,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
                                 + conf.getProperty("brokerName", "").strip();
                 return Files.readString(store.identity()).startsWith(name) ? 2 : 0;
             }
-            return StoreCheck.commitLogFileBytes(store).isPresent() ? 1 : 0;
+            return store.commitLogFileBytesInUse().isPresent() ? 1 : 0;
         } catch (IOException | IllegalArgumentException e) {
             return 0;
         }
@@ -206,8 +204,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
             return Optional.empty();
         }
         String byDefault = Long.toString(StoreFiles.DEFAULT_COMMIT_LOG_FILE_BYTES);
-        Optional<String> inUse =
-                StoreCheck.commitLogFileBytes(StoreFiles.of(conf)).map(String::valueOf);
+        Optional<String> inUse = StoreFiles.of(conf).commitLogFileBytesInUse().map(String::valueOf);
         if (inUse.isEmpty() && !old.equals(byDefault)) {
             // Its files must be as long as those of the other replicas, which have not read the old name either.
             return Optional.of(

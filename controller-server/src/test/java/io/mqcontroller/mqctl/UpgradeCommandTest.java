@@ -139,6 +139,70 @@ class UpgradeCommandTest {
     }
 
     @Test
+    void whatOnlyRocketMqsLauncherMisreadsIsAToDo() throws IOException {
+        Path store = log.writeTo(folder.resolve("store"));
+        Files.writeString(
+                ready,
+                """
+                brokerName = broker-a
+                enableControllerMode = true # why
+                ControllerAddr = 10.0.0.1:9877
+                mapedFileSizeCommitLog = 4096
+                """);
+
+        assertEquals(1, check(conf("a.conf", store)), ctl.output());
+
+        assertSays("read different values for controllerAddr, enableControllerMode;");
+        assertSays("under RocketMQ's own launcher, it does not turn controller mode on");
+        assertSays("under RocketMQ's own launcher, it does not say where the controllers are");
+        assertSays("under RocketMQ's own launcher, with it the files of the log have 1073741824 bytes");
+    }
+
+    @Test
+    void aDifferenceThatFailsNoCheckIsOnlyNamed() throws IOException {
+        Path store = log.writeTo(folder.resolve("store"));
+        Files.writeString(ready, Files.readString(ready) + "deleteWhen = \"04\"\n");
+
+        assertEquals(0, check(conf("a.conf", store)), ctl.output());
+
+        assertSays("read different values for deleteWhen;");
+    }
+
+    @Test
+    void theStoreOfABrokerWithTheAgentIsFoundAsItsLauncherFindsIt() throws IOException {
+        Path store = log.writeTo(folder.resolve("store"));
+        Path epochs = Files.createFile(folder.resolve("epochs"));
+        Path file = Files.writeString(
+                folder.resolve("a.conf"),
+                "enableControllerMode = true\nstorePathRootDir = \"" + store + "\"\nstorePathEpochFile = " + epochs);
+
+        assertEquals(0, check(file), ctl.errors());
+
+        assertSays("its log goes from 0 to " + log.end() + "; it has been in controller mode before");
+    }
+
+    @Test
+    void aGroupNameThatTheOtherLauncherWouldChangeIsAStop() throws IOException {
+        Path store = log.writeTo(folder.resolve("store"));
+        String cluster = "brokerClusterName=orders # east\n";
+        Files.writeString(ready, Files.readString(ready) + cluster);
+
+        assertEquals(4, check(conf("a.conf", store, cluster)), ctl.output());
+
+        assertSays("brokerClusterName is \"orders\", and was \"orders # east\"");
+    }
+
+    @Test
+    void aNewFileThatCannotBeReadIsNamed() throws IOException {
+        Path store = log.writeTo(folder.resolve("store"));
+        Files.writeString(ready, "brokerName=\\uXY\n");
+
+        assertEquals(2, check(store));
+
+        assertTrue(ctl.errors().contains(ready + ": "), ctl.errors());
+    }
+
+    @Test
     void oneThatWasNotStoppedInOrderIsToBeLookedAtAgain() throws IOException {
         Path store = log.writeTo(folder.resolve("store"));
         Files.createFile(store.resolve("abort"));

@@ -76,9 +76,7 @@ public final class StoreCheck {
 
     /** DLedger mode keeps its messages in a log of its own, which RocketMQ does not read in controller mode. */
     private void dledgerLog() {
-        Optional<Path> dledger = StoreFiles.list(store.root(), Files::isDirectory).stream()
-                .filter(folder -> folder.getFileName().toString().startsWith("dledger-"))
-                .findFirst();
+        Optional<Path> dledger = store.dledgerLog();
         if (dledger.isEmpty()) {
             return;
         }

@@ -10,11 +10,16 @@ import java.util.Set;
  * Keys of RocketMQ's programs that set nothing in this controller. Files are copied from one program to another, so these
  * are accepted in a controller's file, and named in one line of its log.
  */
-final class RocketMqKeys {
+public final class RocketMqKeys {
     private static final String RESOURCE = "rocketmq-keys.txt";
     private static final Set<String> ALL = load();
 
     private RocketMqKeys() {}
+
+    /** All of them, the keys of a broker included. */
+    public static Set<String> all() {
+        return ALL;
+    }
 
     static boolean contains(String name) {
         return ALL.contains(name);

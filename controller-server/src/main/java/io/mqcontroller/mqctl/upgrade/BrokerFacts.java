@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.upgrade;
 
-import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.SortedSet;
 
 /**
@@ -20,7 +20,7 @@ import java.util.SortedSet;
  */
 public record BrokerFacts(
         String name,
-        Map<String, String> config,
+        Properties config,
         boolean unclean,
         long logStart,
         long logEnd,
@@ -36,9 +36,9 @@ public record BrokerFacts(
         return valueIn(config, keys);
     }
 
-    static String valueIn(Map<String, String> config, String... keys) {
+    static String valueIn(Properties config, String... keys) {
         for (String key : keys) {
-            String value = config.getOrDefault(key, "").strip();
+            String value = config.getProperty(key, "").strip();
             if (!value.isEmpty()) {
                 return value;
             }

@@ -3,13 +3,16 @@ package io.mqcontroller.mqctl.upgrade;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.mqcontroller.controller.config.RocketMqKeys;
+import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.remoting.BrokerQuestion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -20,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Collects {@link BrokerFacts} from a configuration file, a store folder, or a running broker. */
 public final class BrokerSource {
@@ -39,12 +40,16 @@ public final class BrokerSource {
         Path path = pathOf(name);
         try {
             if (Files.isDirectory(path)) {
-                return ofStore(name, Map.of("storePathRootDir", path.toString()));
+                Properties config = new Properties();
+                config.setProperty("storePathRootDir", path.toString());
+                return ofStore(name, config);
             } else if (Files.exists(path)) {
-                return ofStore(name, configuration(path));
+                return ofStore(name, currentConfig(path));
             }
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new CallException(ExitCode.FAILED, name + " can't be read: " + e);
+        } catch (IllegalArgumentException e) {
+            throw new CallException(ExitCode.FAILED, e.getMessage());
         }
         if (!name.matches(".+:[0-9]+")) {
             throw new CallException(
@@ -62,66 +67,57 @@ public final class BrokerSource {
         }
     }
 
-    /** As a broker reads it. */
-    public static Map<String, String> configuration(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return properties(in);
-        }
-    }
-
-    private static Map<String, String> properties(InputStream in) throws IOException {
-        Properties properties = new Properties();
+    /** Reads a file with which a broker is to start in controller mode. */
+    public NewConfig readNew(Path file) throws CallException {
         try {
-            properties.load(in);
-        } catch (IllegalArgumentException e) {
-            throw new IOException("no properties: " + e.getMessage(), e);
+            return new NewConfig(file.toString(), withAgent(file), BrokerConf.readAsRocketMq(file));
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            throw new CallException(ExitCode.USAGE, e.getMessage());
         }
-        Map<String, String> values = new TreeMap<>();
-        properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
-        return values;
     }
 
-    private BrokerFacts ofStore(String name, Map<String, String> config) throws IOException, CallException {
-        Path root = rootOf(config);
+    /** {@code bin/mqbroker} starts only in controller mode, so any other file is in use under RocketMQ's own launcher. */
+    private Properties currentConfig(Path file) {
+        Properties withAgent = withAgent(file);
+        return Boolean.parseBoolean(withAgent.getProperty("enableControllerMode"))
+                ? withAgent
+                : BrokerConf.readAsRocketMq(file);
+    }
+
+    private Properties withAgent(Path file) {
+        return BrokerConf.read(file, RocketMqKeys.all(), userHome).properties();
+    }
+
+    private BrokerFacts ofStore(String name, Properties config) throws IOException, CallException {
+        config.values().removeIf(""::equals); // An empty path would name mqctl's working directory.
+        StoreFiles store = StoreFiles.of(config, userHome);
+        Path root = store.root();
         if (!Files.isDirectory(root)) {
             throw new CallException(
                     ExitCode.FAILED, name + " has its store in " + root + " (storePathRootDir), which is no folder");
         }
-        String logs = BrokerFacts.valueIn(config, "storePathCommitLog");
-        CommitLogFolder log =
-                CommitLogFolder.open(logs.isEmpty() ? root.resolve("commitlog").toString() : logs);
+        CommitLogFolder log = CommitLogFolder.open(store.commitLogs());
         FileStore disk = Files.getFileStore(root);
         // As brokers reckon: what is kept for the superuser does not count.
         double used = disk.getTotalSpace() - disk.getUnallocatedSpace();
         return new BrokerFacts(
                 name,
                 config,
-                Files.exists(root.resolve("abort")),
+                Files.exists(store.abortMarker()),
                 log.start(),
                 log.end(),
                 log.fileSizes(),
-                hasDledger(root),
-                Files.exists(root.resolve("epochFileCheckpoint")),
+                store.dledgerLog().isPresent(),
+                Files.exists(store.epochs()),
                 used / Math.max(1, used + disk.getUsableSpace()),
                 disk.getUsableSpace(),
                 Optional.of(log));
     }
 
-    Path rootOf(Map<String, String> config) {
-        String root = BrokerFacts.valueIn(config, "storePathRootDir");
-        return root.isEmpty() ? Path.of(userHome, "store") : Path.of(root);
-    }
-
-    private static boolean hasDledger(Path root) throws IOException {
-        try (Stream<Path> found = Files.list(root)) {
-            return found.anyMatch(file -> file.getFileName().toString().startsWith("dledger-"));
-        }
-    }
-
     private BrokerFacts ofRunning(String name, Endpoint endpoint) throws CallException {
         try {
-            Map<String, String> config =
-                    properties(new ByteArrayInputStream(ask(endpoint, BrokerQuestion.CONFIGURATION)));
+            Properties config = new Properties();
+            config.load(new ByteArrayInputStream(ask(endpoint, BrokerQuestion.CONFIGURATION)));
             Map<String, String> now = table(ask(endpoint, BrokerQuestion.RUNTIME_INFO));
             boolean dledger = Boolean.parseBoolean(BrokerFacts.valueIn(config, "enableDLegerCommitLog"));
             String size = BrokerFacts.valueIn(config, "mappedFileSizeCommitLog", "mapedFileSizeCommitLog");
@@ -137,7 +133,7 @@ public final class BrokerSource {
                     Double.parseDouble(now.getOrDefault("commitLogDiskRatio", "-1")),
                     -1,
                     Optional.empty());
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new CallException(
                     ExitCode.UNAVAILABLE,
                     "the broker " + name + " does not tell how it is: " + e.getMessage()

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.upgrade;
 
+import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -7,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -36,17 +37,12 @@ public final class CommitLogFolder {
 
     private CommitLogFolder() {}
 
-    /** @param folders one, or several separated by commas, as in {@code storePathCommitLog} */
-    static CommitLogFolder open(String folders) throws IOException {
+    static CommitLogFolder open(List<Path> directories) {
         CommitLogFolder log = new CommitLogFolder();
-        for (String folder : folders.split(",")) {
-            if (Files.isDirectory(Path.of(folder.strip()))) {
-                try (Stream<Path> found = Files.list(Path.of(folder.strip()))) {
-                    found.filter(file -> file.getFileName().toString().matches("[0-9]{20}"))
-                            .forEach(file -> log.files.put(
-                                    Long.parseLong(file.getFileName().toString()), file));
-                }
-            }
+        for (Path directory : directories) {
+            StoreFiles.list(directory, file -> file.getFileName().toString().matches("[0-9]{20}"))
+                    .forEach(file ->
+                            log.files.put(Long.parseLong(file.getFileName().toString()), file));
         }
         return log;
     }

@@ -1,8 +1,10 @@
 package io.mqcontroller.mqctl.upgrade;
 
+import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.config.StoreFiles;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Properties;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -10,20 +12,42 @@ import java.util.stream.Stream;
 
 /** Checks the keys of a {@code broker.conf} for controller mode. */
 final class ConfigChecks {
-    /** Of files of the log, where the configuration says nothing. */
-    private static final long DEFAULT_FILE_SIZE = 1L << 30;
-
     private final String about;
-    private final Map<String, String> config;
+    private final Properties config;
     private final List<Finding> findings = new ArrayList<>();
 
-    private ConfigChecks(String about, Map<String, String> config) {
+    private ConfigChecks(String about, Properties config) {
         this.about = about;
         this.config = config;
     }
 
-    /** Of the file with which a broker is to start in controller mode. */
-    static List<Finding> ofNew(String about, Map<String, String> config, List<BrokerFacts> brokers) {
+    /**
+     * Checks a file for controller mode as {@code bin/mqbroker} reads it. A problem that only RocketMQ's own launcher would have
+     * is a "to do", because the check does not know which launcher will be used.
+     */
+    static List<Finding> ofNew(NewConfig file, List<BrokerFacts> brokers) {
+        List<Finding> withAgent = ofNew(file.name(), file.withAgent(), brokers, true);
+        List<Finding> findings = new ArrayList<>(withAgent);
+        List<String> differing = file.differingKeys();
+        if (!differing.isEmpty()) {
+            findings.add(Finding.ok(
+                    file.name(),
+                    "bin/mqbroker and RocketMQ's own launcher read different values for " + String.join(", ", differing)
+                            + "; \"mqbroker -c FILE -p\" of either prints its values"));
+        }
+        for (Finding finding : ofNew(file.name(), file.withoutAgent(), brokers, false)) {
+            if (finding.state() != Finding.State.OK && !withAgent.contains(finding)) {
+                findings.add(Finding.toDo(
+                        file.name(),
+                        "under RocketMQ's own launcher, " + finding.text(),
+                        "start the broker with bin/mqbroker, or " + finding.remedy()
+                                + " (RocketMQ takes quotes, trailing comments and letter case literally)"));
+            }
+        }
+        return findings;
+    }
+
+    private static List<Finding> ofNew(String about, Properties config, List<BrokerFacts> brokers, boolean withAgent) {
         ConfigChecks checks = new ConfigChecks(about, config);
         checks.switchedOn();
         checks.waysOfWriting(
@@ -31,7 +55,7 @@ final class ConfigChecks {
                 checks.value("brokerRole").equals("SYNC_MASTER")
                         || brokers.stream()
                                 .anyMatch(broker -> broker.value("brokerRole").equals("SYNC_MASTER")));
-        checks.fileSizes(brokers);
+        checks.fileSizes(brokers, withAgent);
         checks.names(brokers);
         checks.withoutMeaning();
         return checks.findings;
@@ -42,7 +66,8 @@ final class ConfigChecks {
         ConfigChecks checks = new ConfigChecks(broker.name(), broker.config());
         checks.waysOfWriting(broker.config(), broker.value("brokerRole").equals("SYNC_MASTER"));
         checks.withoutMeaning();
-        if (!broker.fileSizes().isEmpty() && !broker.fileSizes().equals(sizes(DEFAULT_FILE_SIZE))) {
+        if (!broker.fileSizes().isEmpty()
+                && !broker.fileSizes().equals(sizes(StoreFiles.DEFAULT_COMMIT_LOG_FILE_BYTES))) {
             long size = broker.fileSizes().last();
             checks.findings.add(Finding.toDo(
                     broker.name(),
@@ -82,7 +107,7 @@ final class ConfigChecks {
         }
     }
 
-    private void waysOfWriting(Map<String, String> values, boolean sync) {
+    private void waysOfWriting(Properties values, boolean sync) {
         boolean waits = Boolean.parseBoolean(BrokerFacts.valueIn(values, "allAckInSyncStateSet"))
                 || BrokerFacts.valueIn(values, "inSyncReplicas").matches("[2-9]|[1-9][0-9]+");
         if (sync && !waits) {
@@ -93,11 +118,16 @@ final class ConfigChecks {
         }
     }
 
-    private void fileSizes(List<BrokerFacts> brokers) {
-        String set = value("mappedFileSizeCommitLog");
-        long size = set.matches("[0-9]{1,18}") ? Long.parseLong(set) : DEFAULT_FILE_SIZE;
+    private void fileSizes(List<BrokerFacts> brokers, boolean withAgent) {
+        long size = StoreFiles.commitLogFileBytes(config);
         for (BrokerFacts broker : brokers) {
-            if (!broker.fileSizes().isEmpty() && !broker.fileSizes().equals(sizes(size))) {
+            // The reader looks at the store on this machine, and the broker's store may be elsewhere.
+            boolean byOldKey = withAgent
+                    && broker.fileSizes().size() == 1
+                    && BrokerConf.usesOldFileSizeKey(config, broker.fileSizes().first());
+            if (!byOldKey
+                    && !broker.fileSizes().isEmpty()
+                    && !broker.fileSizes().equals(sizes(size))) {
                 String oldKey = value("mapedFileSizeCommitLog").isEmpty()
                         ? ""
                         : "; mapedFileSizeCommitLog, as the key is called up to 4.3, is ignored";

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,16 +25,15 @@ public final class UpgradeCheck {
 
     /**
      * @param brokers one, or both of a pair
-     * @param newConfigs by the names of their files
      * @throws IOException if logs that could be read a moment ago can't be compared
      */
-    public UpgradeCheck(List<BrokerFacts> brokers, Map<String, Map<String, String>> newConfigs) throws IOException {
+    public UpgradeCheck(List<BrokerFacts> brokers, List<NewConfig> newConfigs) throws IOException {
         this.brokers = List.copyOf(brokers);
         brokers.forEach(this::checkStore);
         if (newConfigs.isEmpty()) {
             brokers.forEach(broker -> findings.addAll(ConfigChecks.ofOld(broker)));
         }
-        newConfigs.forEach((file, config) -> findings.addAll(ConfigChecks.ofNew(file, config, brokers)));
+        newConfigs.forEach(config -> findings.addAll(ConfigChecks.ofNew(config, brokers)));
         if (brokers.size() == 2) {
             checkPair(brokers.get(0), brokers.get(1));
         }

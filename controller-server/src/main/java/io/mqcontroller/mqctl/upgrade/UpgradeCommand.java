@@ -10,9 +10,8 @@ import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -54,8 +53,12 @@ public final class UpgradeCommand extends CommandGroup {
             for (String name : names) {
                 brokers.add(source.read(name));
             }
+            List<NewConfig> newConfigs = new ArrayList<>();
+            for (Path file : new LinkedHashSet<>(newFiles)) {
+                newConfigs.add(source.readNew(file));
+            }
             try {
-                UpgradeCheck check = new UpgradeCheck(brokers, newConfigs());
+                UpgradeCheck check = new UpgradeCheck(brokers, newConfigs);
                 session().print(report(check));
                 return switch (check.state()) {
                     case OK -> ExitCode.OK.number();
@@ -65,18 +68,6 @@ public final class UpgradeCommand extends CommandGroup {
             } catch (IOException e) {
                 throw new CallException(ExitCode.FAILED, "the logs can't be compared: " + e);
             }
-        }
-
-        private Map<String, Map<String, String>> newConfigs() throws CallException {
-            Map<String, Map<String, String>> configs = new LinkedHashMap<>();
-            for (Path file : newFiles) {
-                try {
-                    configs.put(file.toString(), BrokerSource.configuration(file));
-                } catch (IOException e) {
-                    throw new CallException(ExitCode.USAGE, file + " can't be read: " + e);
-                }
-            }
-            return configs;
         }
 
         private Report report(UpgradeCheck check) {

@@ -27,6 +27,7 @@ import java.util.TreeSet;
  */
 public record BrokerConf(Properties properties, List<String> notices) {
     private static final String EPOCH_FILE = "storePathEpochFile";
+    private static final String FILE_BYTES = "mappedFileSizeCommitLog";
     private static final String OLD_FILE_BYTES = "mapedFileSizeCommitLog";
 
     /**
@@ -39,30 +40,76 @@ public record BrokerConf(Properties properties, List<String> notices) {
             "haSendHeartbeatInterval", "5000"));
 
     /**
-     * Reads the file.
+     * Reads the file as {@code bin/mqbroker} does, for the user of this process.
      *
      * @param keys of RocketMQ and of the agent: these are understood in any letter case
      * @throws IllegalArgumentException that names the file and what is wrong with it
      */
     public static BrokerConf read(Path file, Set<String> keys) {
-        byte[] bytes;
-        try {
-            bytes = Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(file + " can't be read: " + e, e);
-        }
+        return read(file, keys, System.getProperty("user.home"));
+    }
+
+    /** Reads the file as {@link #read(Path, Set)} does, for a broker whose user has this home directory. */
+    public static BrokerConf read(Path file, Set<String> keys, String home) {
         List<String> notices = new ArrayList<>();
-        Properties properties = understood(file, bytes, keys, notices);
+        Properties properties = understood(file, bytesOf(file), keys, home, notices);
         WRITTEN_BY_ROCKETMQ.forEach((key, value) -> {
             if (properties.remove(key, value)) {
                 notices.add(key + "=" + value
                         + " is RocketMQ's own default and counts as not written: the agent's is shorter");
             }
         });
-        oldSpelling(file, properties).ifPresent(notices::add);
+        oldSpelling(file, properties, home).ifPresent(notices::add);
         epochsInFolder(properties).ifPresent(notices::add);
         unknown(properties, keys).ifPresent(notices::add);
         return new BrokerConf(properties, List.copyOf(notices));
+    }
+
+    /**
+     * Reads the file as RocketMQ's own launcher does.
+     *
+     * @throws IllegalArgumentException that names the file and what is wrong with it
+     */
+    public static Properties readAsRocketMq(Path file) {
+        return literal(file, bytesOf(file));
+    }
+
+    /**
+     * Whether {@code bin/mqbroker} takes the size of the commit log's files from the key's name of RocketMQ 4.3, on a store whose
+     * files have this size.
+     */
+    public static boolean usesOldFileSizeKey(Properties conf, long fileBytesInUse) {
+        return !conf.containsKey(FILE_BYTES) && Long.toString(fileBytesInUse).equals(conf.getProperty(OLD_FILE_BYTES));
+    }
+
+    /** Spells a value so that {@link #read} keeps it: a plus sign tells a chosen number from the default that RocketMQ wrote. */
+    public static String asChosen(String key, String value) {
+        return value.equals(WRITTEN_BY_ROCKETMQ.get(key)) ? "+" + value : value;
+    }
+
+    /** Formats a line from which both launchers read this value, whatever the encoding of the file. */
+    public static String line(String key, String value) {
+        StringBuilder line = new StringBuilder(key).append('=');
+        for (int i = 0; i < value.length(); i++) {
+            char letter = value.charAt(i);
+            boolean startsComment = letter == '#' && i > 0 && value.charAt(i - 1) == ' ';
+            if (letter == '\\' || startsComment) {
+                line.append('\\').append(letter);
+            } else if (letter < ' ' || letter > '~') {
+                line.append(String.format("\\u%04x", (int) letter));
+            } else {
+                line.append(letter);
+            }
+        }
+        return line.toString();
+    }
+
+    private static byte[] bytesOf(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(file + " can't be read: " + e, e);
+        }
     }
 
     /**
@@ -70,26 +117,26 @@ public record BrokerConf(Properties properties, List<String> notices) {
      * letter case. What is meant counts, unless the store has been used under RocketMQ's reading: it would not be found
      * again.
      */
-    private static Properties understood(Path file, byte[] bytes, Set<String> keys, List<String> notices) {
+    private static Properties understood(Path file, byte[] bytes, Set<String> keys, String home, List<String> notices) {
         ConfigFile parsed = parse(file, bytes, isUtf8(bytes) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
-        Properties meant = named(parsed, keys);
+        Properties meant = named(parsed, keys, home);
         notices.addAll(parsed.repeated());
-        Properties latin = withLatinValues(meant, named(parse(file, bytes, StandardCharsets.ISO_8859_1), keys));
+        Properties latin = withLatinValues(meant, named(parse(file, bytes, StandardCharsets.ISO_8859_1), keys, home));
         if (!latin.equals(meant)) {
-            boolean utf8 = fit(meant) > fit(latin);
+            boolean utf8 = fit(meant, home) > fit(latin, home);
             notices.add(file + " has letters beyond ASCII and is read as "
                     + (utf8 ? "UTF-8, as this store has been used" : "ISO-8859-1, as RocketMQ reads it")
                     + "; written as \\uXXXX they are always the same");
             meant = utf8 ? meant : latin;
         }
-        Properties literal = literal(bytes);
+        Properties literal = literal(file, bytes);
         Properties differing = new Properties();
         differing.putAll(meant);
         differing.entrySet().removeAll(literal.entrySet());
         if (differing.isEmpty()) {
             return meant;
         }
-        boolean usedSo = fit(literal) > fit(meant);
+        boolean usedSo = fit(literal, home) > fit(meant, home);
         notices.add("RocketMQ's own broker reads otherwise what " + file + " says of "
                 + String.join(", ", new TreeSet<>(differing.stringPropertyNames()))
                 + ": to it quotes, ~, remarks behind a value, letter case and byte-order marks matter"
@@ -120,14 +167,14 @@ public record BrokerConf(Properties properties, List<String> notices) {
     }
 
     /** The values under the keys as RocketMQ spells them; one that is spelled rightly wins. */
-    private static Properties named(ConfigFile file, Set<String> keys) {
+    private static Properties named(ConfigFile file, Set<String> keys, String home) {
         SortedMap<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         keys.forEach(key -> spellings.put(key, key));
         Properties properties = new Properties();
         file.values().forEach((key, value) -> {
             String spelling = keys.contains(key) ? key : spellings.getOrDefault(key, key);
             if (spelling.equals(key) || !file.values().containsKey(spelling)) {
-                properties.setProperty(spelling, ConfigFile.withHome(value, System.getProperty("user.home")));
+                properties.setProperty(spelling, ConfigFile.withHome(value, home));
             }
         });
         return properties;
@@ -143,9 +190,9 @@ public record BrokerConf(Properties properties, List<String> notices) {
     }
 
     /** How surely the store that such a configuration names is this broker's: 2 by its name, 1 by its messages. */
-    private static int fit(Properties conf) {
+    private static int fit(Properties conf, String home) {
         try {
-            StoreFiles store = StoreFiles.of(conf);
+            StoreFiles store = StoreFiles.of(conf, home);
             if (Files.exists(store.identity())) {
                 String name =
                         conf.getProperty("brokerClusterName", "DefaultCluster").strip() + "#"
@@ -198,13 +245,13 @@ public record BrokerConf(Properties properties, List<String> notices) {
     }
 
     /** The value under the old name of the key: RocketMQ up to 4.3 used it, and later releases don't know it. */
-    private static Optional<String> oldSpelling(Path file, Properties conf) {
+    private static Optional<String> oldSpelling(Path file, Properties conf, String home) {
         String old = conf.getProperty(OLD_FILE_BYTES);
-        if (old == null || conf.containsKey("mappedFileSizeCommitLog")) {
+        if (old == null || conf.containsKey(FILE_BYTES)) {
             return Optional.empty();
         }
         String byDefault = Long.toString(StoreFiles.DEFAULT_COMMIT_LOG_FILE_BYTES);
-        Optional<String> inUse = StoreFiles.of(conf).commitLogFileBytesInUse().map(String::valueOf);
+        Optional<Long> inUse = StoreFiles.of(conf, home).commitLogFileBytesInUse();
         if (inUse.isEmpty() && !old.equals(byDefault)) {
             // Its files must be as long as those of the other replicas, which have not read the old name either.
             return Optional.of(
@@ -212,21 +259,23 @@ public record BrokerConf(Properties properties, List<String> notices) {
                             + " that name: files of the commit log get " + byDefault + " bytes. For a new group write"
                             + " mappedFileSizeCommitLog, alike for all replicas");
         }
-        if (inUse.isEmpty() || !inUse.get().equals(old)) {
+        if (inUse.isEmpty() || !usesOldFileSizeKey(conf, inUse.get())) {
             return Optional.empty();
         }
-        conf.setProperty("mappedFileSizeCommitLog", old);
+        conf.setProperty(FILE_BYTES, old);
         return Optional.of(
                 "mapedFileSizeCommitLog=" + old + " counts as mappedFileSizeCommitLog: the commit log has such files");
     }
 
     /** What RocketMQ's own broker reads. Blanks behind a value have never counted here. */
-    private static Properties literal(byte[] bytes) {
+    private static Properties literal(Path file, byte[] bytes) {
         Properties properties = new Properties();
         try {
             properties.load(new ByteArrayInputStream(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }
         properties.replaceAll((key, value) -> value.toString().strip());
         return properties;

@@ -24,7 +24,7 @@ public record StoreFiles(
         Path epochs,
         long commitLogFileBytes,
         long consumeQueueFileBytes) {
-    static final long DEFAULT_COMMIT_LOG_FILE_BYTES = 1L << 30;
+    public static final long DEFAULT_COMMIT_LOG_FILE_BYTES = 1L << 30;
     static final long DEFAULT_CONSUME_QUEUE_FILE_BYTES = 6_000_000;
 
     private static final int CONSUME_QUEUE_ENTRY_BYTES = 20;
@@ -35,7 +35,12 @@ public record StoreFiles(
      * @throws IllegalArgumentException that names a path which can't be written in this JVM's encoding of names
      */
     public static StoreFiles of(Properties conf) {
-        String root = conf.getProperty("storePathRootDir", System.getProperty("user.home") + "/store");
+        return of(conf, System.getProperty("user.home"));
+    }
+
+    /** The same for a broker whose user has this home directory. */
+    public static StoreFiles of(Properties conf, String home) {
+        String root = conf.getProperty("storePathRootDir", home + "/store");
         List<Path> logs = new ArrayList<>(paths(conf.getProperty("storePathCommitLog", root + "/commitlog")));
         logs.addAll(paths(conf.getProperty("readOnlyCommitLogStorePaths", "")));
         long queueBytes = bytes(conf, "mappedFileSizeConsumeQueue", DEFAULT_CONSUME_QUEUE_FILE_BYTES);
@@ -44,9 +49,14 @@ public record StoreFiles(
                 List.copyOf(logs),
                 path(conf.getProperty("storePathBrokerIdentity", root + "/brokerIdentity")),
                 path(conf.getProperty("storePathEpochFile", root + "/epochFileCheckpoint")),
-                bytes(conf, "mappedFileSizeCommitLog", DEFAULT_COMMIT_LOG_FILE_BYTES),
+                commitLogFileBytes(conf),
                 // RocketMQ rounds up to whole entries.
                 (queueBytes + CONSUME_QUEUE_ENTRY_BYTES - 1) / CONSUME_QUEUE_ENTRY_BYTES * CONSUME_QUEUE_ENTRY_BYTES);
+    }
+
+    /** The size of the commit log's files that this configuration asks for. */
+    public static long commitLogFileBytes(Properties conf) {
+        return bytes(conf, "mappedFileSizeCommitLog", DEFAULT_COMMIT_LOG_FILE_BYTES);
     }
 
     public Path config() {
@@ -55,6 +65,22 @@ public record StoreFiles(
 
     public Path consumeQueues() {
         return root.resolve("consumequeue");
+    }
+
+    /** The file that exists while the broker runs, and after it has crashed. */
+    public Path abortMarker() {
+        return root.resolve("abort");
+    }
+
+    /**
+     * The directory of a log that RocketMQ's DLedger mode has written, if there is one.
+     *
+     * @throws UncheckedIOException if the store can't be read
+     */
+    public Optional<Path> dledgerLog() {
+        return list(root, Files::isDirectory).stream()
+                .filter(directory -> directory.getFileName().toString().startsWith("dledger-"))
+                .findFirst();
     }
 
     /**

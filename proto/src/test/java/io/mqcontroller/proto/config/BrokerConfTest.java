@@ -156,6 +156,15 @@ class BrokerConfTest {
                 read(conf).properties().getProperty("mappedFileSizeCommitLog"), "RocketMQ 5 has not read the old name");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "plain", "a#b # c", "C:\\users", "b\u00fc \u4e2d", "two\nlines"})
+    void bothLaunchersReadTheValueOfAFormattedLine(String value) throws IOException {
+        String line = BrokerConf.line("brokerName", value) + "\n";
+
+        assertEquals(Map.of("brokerName", value), read(line).properties());
+        assertEquals(Map.of("brokerName", value), BrokerConf.readAsRocketMq(folder.resolve("broker.conf")));
+    }
+
     private void logFile(long bytes) throws IOException {
         Path log = Files.createDirectories(folder.resolve("commitlog"));
         try (RandomAccessFile file =

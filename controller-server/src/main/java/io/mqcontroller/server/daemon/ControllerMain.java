@@ -42,15 +42,22 @@ public final class ControllerMain implements Callable<Integer> {
     private static final int LEAST_PASSWORD_CHARS = 12;
 
     @Option(
-            names = {"-c", "--config"},
+            names = {"-c", "--config", "--configFile"},
             paramLabel = "FILE",
             description = "Configuration: a properties file, as for RocketMQ's controller.")
     private Path file;
 
     @Option(
-            names = {"-p", "--print-config"},
+            names = {"-p", "--print-config", "--printConfigItem"},
             description = "Print the effective configuration, with where each value came from, and exit.")
     private boolean printConfig;
+
+    @Option(
+            names = {"-n", "--namesrvAddr"},
+            paramLabel = "ADDR",
+            description = "Accepted and ignored, as by RocketMQ's controller: a controller uses no name server.")
+    @SuppressWarnings("unused") // picocli's
+    private String nameServers;
 
     @Option(
             names = "--hash-password",

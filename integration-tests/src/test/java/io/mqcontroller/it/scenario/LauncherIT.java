@@ -152,6 +152,19 @@ class LauncherIT {
     }
 
     @Test
+    void theControllerAcceptsTheOptionsOfRocketMqsController() {
+        String launcher = Product.underTest().controller().toString();
+        String file = Checkout.root().resolve("conf/controller-single.conf").toString();
+        for (List<String> options :
+                List.of(List.of("-n", "-c", "-p"), List.of("--namesrvAddr", "--configFile", "--printConfigItem"))) {
+            ManagedProcess process =
+                    run(launcher, options.get(0), "127.0.0.1:9876", options.get(1), file, options.get(2));
+            assertEquals(0, process.awaitExit(30), () -> process.tail(20));
+            assertTrue(process.lines().stream().anyMatch(line -> line.startsWith("controllerDLegerSelfId=n")));
+        }
+    }
+
+    @Test
     void versionAndHelpArePrinted() {
         ManagedProcess version = run(Product.underTest().controller().toString(), "--version");
         assertEquals(0, version.awaitExit(30));

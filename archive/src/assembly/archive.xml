@@ -22,7 +22,7 @@
       <!-- Read by the others, not run. -->
       <directory>${project.basedir}/../bin</directory>
       <outputDirectory>bin</outputDirectory>
-      <includes><include>find-java</include><include>share-classes</include></includes>
+      <includes><include>find-java</include><include>share-classes</include><include>dns-cache.security</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

@@ -34,6 +34,10 @@ public final class Companion implements AutoCloseable {
             "-Drmq.logback.configurationFile=companion.logback.xml",
             "-Djava.net.preferIPv4Stack=" + System.getProperty("java.net.preferIPv4Stack", "false"));
 
+    /** The companion resolves the same names as the broker, so it gets the broker's settings for the DNS cache. */
+    private static final List<String> INHERITED_PROPERTIES =
+            List.of("sun.net.inetaddr.ttl", "sun.net.inetaddr.negative.ttl", "java.security.properties");
+
     private static final long LOOK_MS = 50;
     /** The controllers' addresses may change while the broker stays master. */
     private static final long TELL_AGAIN_MS = 30_000;
@@ -139,6 +143,9 @@ public final class Companion implements AutoCloseable {
         // First, for only the beginning of a long command line is told to other processes.
         command.add(markOf(processFile));
         command.addAll(JVM_OPTIONS);
+        INHERITED_PROPERTIES.stream()
+                .filter(key -> System.getProperty(key) != null)
+                .forEach(key -> command.add("-D" + key + "=" + System.getProperty(key)));
         command.addAll(List.of("-cp", classPath, mainClass, processFile.toString(), memory.toString()));
         Files.createDirectories(output.toAbsolutePath().getParent());
         ProcessBuilder builder = new ProcessBuilder(command)

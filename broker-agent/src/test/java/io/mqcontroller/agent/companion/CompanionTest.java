@@ -82,6 +82,28 @@ class CompanionTest {
     }
 
     @Test
+    void theProcessGetsTheBrokersDnsCacheTime() throws Exception {
+        System.setProperty("sun.net.inetaddr.ttl", "7");
+        try (Companion companion = companion(new PrintingListener())) {
+            companion.start();
+            await("the process runs")
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(() -> Files.exists(processFile) && Files.size(processFile) > 0);
+            ProcessHandle process = ProcessHandle.of(
+                            Long.parseLong(Files.readString(processFile).strip()))
+                    .orElseThrow();
+            String command = await("it has its arguments")
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(() -> process.info().commandLine().orElse(""), line -> line.contains("-cp"));
+
+            assertTrue(command.contains("-Dsun.net.inetaddr.ttl=7 "), command);
+            assertFalse(command.contains("=null"), command);
+        } finally {
+            System.clearProperty("sun.net.inetaddr.ttl");
+        }
+    }
+
+    @Test
     void anotherProcessWithItsNumberIsLeftAlone() throws Exception {
         Files.writeString(processFile, ProcessHandle.current().pid() + "\n");
 

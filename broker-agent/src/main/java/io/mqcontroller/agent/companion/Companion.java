@@ -26,7 +26,8 @@ public final class Companion implements AutoCloseable {
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xms4m",
             "-Xmx64m",
-            "-Xss256k",
+            "-Xss512k", // With pages of 64 KiB, as on some ARM and POWER machines, the JVM does not start with less
+            // than 448k.
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:ReservedCodeCacheSize=8m",

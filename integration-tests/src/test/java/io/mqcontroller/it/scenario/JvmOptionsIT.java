@@ -63,6 +63,32 @@ class JvmOptionsIT {
                 probe("mqcontroller", "", Map.of("JAVA_TOOL_OPTIONS", option)).stdout());
     }
 
+    @Test
+    void theBrokerNamesItsDefaultHeapOnStderr() throws Exception {
+        Output output = probe("mqbroker", "-Xss1m", Map.of(), "-c", "broker.conf");
+
+        assertTrue(output.stderr().contains("1 GB") && output.stderr().contains("JAVA_OPTS"), output.stderr());
+        assertEquals(List.of("found=1", "failed=1", "own=null"), output.stdout());
+    }
+
+    @Test
+    void theBrokerSaysNothingOfAChosenHeapOrWhenItStartsNothing() throws Exception {
+        assertEquals(
+                "",
+                probe("mqbroker", "-Xms64m -Xmx64m", Map.of(), "-c", "broker.conf")
+                        .stderr());
+        assertEquals(
+                "",
+                probe("mqbroker", "", Map.of("JAVA_OPT_EXT", "-Xmx2g"), "-c", "broker.conf")
+                        .stderr());
+        for (String option : List.of("-p", "-m", "--check")) {
+            assertEquals(
+                    "",
+                    probe("mqbroker", "", Map.of(), "-c", "broker.conf", option).stderr(),
+                    option);
+        }
+    }
+
     /** The user's options end with a main class, so the rest of the launcher's command line becomes the probe's arguments. */
     private Output probe(String launcher, String options, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {

@@ -47,6 +47,8 @@ public record AgentConfig(
     /** A terabyte in less than a week. */
     private static final long DEFAULT_COMPARISON_BYTES = 2L << 20;
 
+    private static final Host NO_HOST = new Host("", "", "", "", Path.of(""));
+
     /** Keys that RocketMQ does not have. It ignores what it does not know, so a wrong letter would go unnoticed. */
     public static final List<String> OWN_KEYS = List.of(
             "masterLeaseMillis",
@@ -130,14 +132,16 @@ public record AgentConfig(
                 notices);
     }
 
-    /** The mistakes in the keys, a line each; so they can be told before the broker opens its store. */
+    /** The errors in the keys, and what this machine lacks for them, a line each. They are known before the store is opened. */
     public static List<String> mistakes(Properties properties) {
+        List<String> mistakes = new ArrayList<>();
         try {
-            of(new Host("", "", "", "", Path.of("")), properties);
-            return List.of();
+            of(NO_HOST, properties);
         } catch (IllegalArgumentException e) {
-            return e.getMessage().lines().toList();
+            mistakes.addAll(e.getMessage().lines().toList());
         }
+        mistakes.addAll(VirtualIpSetup.errors(properties, System.getenv("PATH")));
+        return mistakes;
     }
 
     /** Reads values and collects what is wrong with them. */

@@ -25,6 +25,7 @@ public final class MasterAddress implements AutoCloseable {
     private final BooleanSupplier serves;
     private final Consumer<String> closeConsumers;
     private final Consumer<String> complaints;
+    private final Commands commands;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-master-address"));
     private final Clock clock = new Clock();
@@ -32,6 +33,12 @@ public final class MasterAddress implements AutoCloseable {
     private final AddressPlacement placement = new AddressPlacement();
 
     private volatile boolean held;
+    private volatile boolean announcementFails;
+
+    /** Runs a program as {@link OutsideCommand#run} does. Tests use another one, because they must not change the network. */
+    interface Commands {
+        boolean run(String name, List<String> command, Consumer<String> complaints);
+    }
 
     /**
      * @param address an IPv4 address
@@ -46,6 +53,17 @@ public final class MasterAddress implements AutoCloseable {
             BooleanSupplier serves,
             Consumer<String> closeConsumers,
             Consumer<String> complaints) {
+        this(address, own, serves, closeConsumers, complaints, OutsideCommand::run);
+    }
+
+    MasterAddress(
+            String address,
+            String own,
+            BooleanSupplier serves,
+            Consumer<String> closeConsumers,
+            Consumer<String> complaints,
+            Commands commands) {
+        this.commands = commands;
         this.address = address;
         this.serves = serves;
         this.closeConsumers = closeConsumers;
@@ -106,7 +124,7 @@ public final class MasterAddress implements AutoCloseable {
     public void close() {
         thread.shutdownNow();
         if (isHere()) {
-            OutsideCommand.run(KEY, letGoCommand(), complaints);
+            commands.run(KEY, letGoCommand(), complaints);
         }
     }
 
@@ -118,14 +136,24 @@ public final class MasterAddress implements AutoCloseable {
         }
         if (step == Step.ANNOUNCE) {
             // Takes a second, in which this thread may have to let the address go.
-            List<String> command = List.of("arping", "-q", "-U", "-c", "1", "-I", device, address);
             BrokerAgent.daemons("mqagent-announcement")
-                    .newThread(() -> run(command))
+                    .newThread(this::announce)
                     .start();
         } else if (step == Step.REMOVE) {
             closeConsumers.accept(address);
             run(letGoCommand());
         }
+    }
+
+    /** A failure does not end the later announcements: some releases of arping exit with 1 whenever no neighbour replies. */
+    private void announce() {
+        List<String> command = List.of("arping", "-q", "-U", "-c", "1", "-I", device, address);
+        announcementFails = !commands.run(KEY, command, problem -> {
+            if (!announcementFails) {
+                complaints.accept(
+                        problem + "; announcements continue, and their failures are not logged until one succeeds");
+            }
+        });
     }
 
     private Step next() {
@@ -141,7 +169,7 @@ public final class MasterAddress implements AutoCloseable {
     }
 
     private void run(List<String> command) {
-        if (!OutsideCommand.run(KEY, command, complaints)) {
+        if (!commands.run(KEY, command, complaints)) {
             thread.execute(placement::giveUp);
         }
     }

@@ -1,15 +1,30 @@
 package io.mqcontroller.agent.runtime;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a program of the machine, and ends it when it takes too long. No shell reads its arguments. */
 public final class OutsideCommand {
     private static final long LIMIT_MS = 30_000;
+    /** Where the JVM looks for programs without a {@code PATH}. */
+    private static final String DEFAULT_PATH = ":/bin:/usr/bin";
 
     private OutsideCommand() {}
+
+    /**
+     * Whether {@link #run} would find a program by this name.
+     *
+     * @param path the value of {@code PATH}; null if it is not set
+     */
+    static boolean isInstalled(String program, String path) {
+        return Stream.of((path == null ? DEFAULT_PATH : path).split(File.pathSeparator, -1))
+                .map(directory -> new File(directory.isEmpty() ? "." : directory, program))
+                .anyMatch(file -> file.isFile() && file.canExecute());
+    }
 
     /**
      * Runs it. What it prints goes where this process prints.

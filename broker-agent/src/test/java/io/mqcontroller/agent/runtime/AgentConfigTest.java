@@ -2,6 +2,7 @@ package io.mqcontroller.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.LeaseMode;
@@ -122,6 +123,13 @@ class AgentConfigTest {
                 asyncLearner is true or false, not "yes"
                 masterLeaseMode is safe, available or strict, not "brave\"""",
                 refused.getMessage());
+    }
+
+    @Test
+    void aVirtualIpThatCannotWorkIsAnError() {
+        List<String> errors = AgentConfig.mistakes(properties(
+                Map.of("controllerAddr", "h:1", "masterAddress", "192.0.2.100", "bindAddress", "192.0.2.1")));
+        assertTrue(errors.stream().anyMatch(error -> error.contains("bindAddress=192.0.2.1")), errors.toString());
     }
 
     @Test

@@ -19,6 +19,8 @@ x-broker: &broker
   image: *image
   pull_policy: never
   restart: on-failure
+  # As process 1 the broker could not be killed by its companion (killFrozenBroker).
+  init: true
   command: mqbroker -c /etc/rocketmq/broker.conf
   depends_on: [namesrv]
   # A master that ends passes on what is still sent to it.

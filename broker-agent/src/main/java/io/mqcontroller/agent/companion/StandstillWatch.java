@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.companion;
 
 import io.mqcontroller.agent.companion.LastWill.Login;
+import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import java.time.Duration;
@@ -48,14 +49,19 @@ public final class StandstillWatch implements Runnable {
     @Override
     public void run() {
         long originNanos = System.nanoTime();
+        long handledBeats = -1;
         try {
             while (true) {
                 Thread.sleep(Standstill.LOOK_MS);
                 LastWill now = will.get();
-                if (standstill.look(Clock.msSince(originNanos), pulse.beats())
+                long beats = pulse.beats();
+                // A broker that stays frozen after it was replaced is handled only once.
+                if (standstill.look(Clock.msSince(originNanos), beats)
+                        && beats != handledBeats
                         && now != null
                         && now.masterEpoch() > 0) {
                     replace(now);
+                    handledBeats = beats;
                 }
             }
         } catch (InterruptedException ended) {
@@ -86,10 +92,18 @@ public final class StandstillWatch implements Runnable {
                     .map(address -> "master is " + address + " now, after " + Clock.msSince(beganNanos) + " ms")
                     .orElse("the broker goes on"));
             if (master.killFrozen() && pulse.beats() == beats) {
-                // Its clients' connections end with it: else they would send to it until they look for a new master.
-                log.accept("kills the broker, because killFrozenBroker is true");
-                broker.destroyForcibly();
+                kill();
             }
+        }
+    }
+
+    /** The connections of the broker's clients end with it. Otherwise they would send to it until they refresh their routes. */
+    private void kill() {
+        if (broker.pid() == 1) {
+            log.accept(AgentConfig.UNKILLABLE);
+        } else {
+            log.accept("kills the broker, because killFrozenBroker is true");
+            broker.destroyForcibly();
         }
     }
 }

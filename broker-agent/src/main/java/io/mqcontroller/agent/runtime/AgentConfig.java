@@ -49,6 +49,12 @@ public record AgentConfig(
 
     private static final Host NO_HOST = new Host("", "", "", "", Path.of(""));
 
+    /** Linux drops a SIGKILL for process 1 that comes from inside its PID namespace, as the companion's does. */
+    public static final String UNKILLABLE =
+            "killFrozenBroker has no effect: the broker is process 1 of its container, which can't be killed from inside; run"
+                    + " the container with an init process (docker run --init, init: true in Compose, shareProcessNamespace: true"
+                    + " in Kubernetes)";
+
     /** Keys that RocketMQ does not have. It ignores what it does not know, so a wrong letter would go unnoticed. */
     public static final List<String> OWN_KEYS = List.of(
             "masterLeaseMillis",
@@ -77,10 +83,11 @@ public record AgentConfig(
         long heartbeatMs = reader.number("brokerHeartbeatInterval", Math.min(500, leaseMs / 4), 20, 20_000);
         long timeoutMs = reader.number("controllerHeartBeatTimeoutMills", leaseMs, 100, 600_000);
         long mostMs = Math.min(leaseMs, timeoutMs) / 3;
-        List<String> notices = heartbeatMs <= mostMs
-                ? List.of()
-                : List.of("brokerHeartbeatInterval is " + mostMs + " ms, not " + heartbeatMs
-                        + " ms: three heartbeats fit into masterLeaseMillis and controllerHeartBeatTimeoutMills");
+        List<String> notices = new ArrayList<>();
+        if (heartbeatMs > mostMs) {
+            notices.add("brokerHeartbeatInterval is " + mostMs + " ms, not " + heartbeatMs
+                    + " ms: three heartbeats fit into masterLeaseMillis and controllerHeartBeatTimeoutMills");
+        }
         int priority =
                 (int) reader.number("brokerElectionPriority", Integer.MAX_VALUE, Integer.MIN_VALUE, Integer.MAX_VALUE);
         boolean learner = reader.bool("asyncLearner", false);
@@ -92,6 +99,9 @@ public record AgentConfig(
         long relayMs = reader.number("relaySendsAtStopMillis", DEFAULT_RELAY_MS, 0, 600_000);
         boolean companion = reader.bool("brokerCompanion", true);
         boolean killFrozenBroker = reader.bool("killFrozenBroker", false);
+        if (killFrozenBroker && ProcessHandle.current().pid() == 1) {
+            notices.add(UNKILLABLE);
+        }
         List<String> roleChangeCommand = reader.program("roleChangeCommand");
         String masterAddress = reader.ipv4("masterAddress");
         String zone = reader.name("brokerZone");
@@ -129,7 +139,7 @@ public record AgentConfig(
                 masterAddress,
                 zone,
                 comparisonBytes,
-                notices);
+                List.copyOf(notices));
     }
 
     /** The errors in the keys, and what this machine lacks for them, a line each. They are known before the store is opened. */

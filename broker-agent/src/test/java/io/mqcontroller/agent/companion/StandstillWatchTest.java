@@ -1,15 +1,18 @@
 package io.mqcontroller.agent.companion;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.companion.LastWill.Login;
 import io.mqcontroller.agent.companion.LastWill.Port;
+import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.FakeController;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.ClientFrame.KindCase;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +34,7 @@ class StandstillWatchTest {
     private FakeController controller;
     private Process broker;
     private Pulse pulse;
+    private LastWill will;
     private Thread watch;
 
     @BeforeEach
@@ -38,7 +44,7 @@ class StandstillWatchTest {
         Path file = Pulse.newFile();
         pulse = Pulse.open(file);
         Files.delete(file);
-        LastWill will = new LastWill(
+        will = new LastWill(
                 "c",
                 "broker-a",
                 1,
@@ -83,6 +89,37 @@ class StandstillWatchTest {
 
         controller.record(2, EPOCH + 1, List.of(1L, 2L));
         assertTrue(broker.waitFor(30, TimeUnit.SECONDS), "it was not killed");
+    }
+
+    @Test
+    void aBrokerThatIsProcessOneIsReportedAsUnkillableOnce() {
+        ProcessHandle processOne = (ProcessHandle) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ProcessHandle.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "pid" -> 1L;
+                    case "destroyForcibly" -> true;
+                    default -> method.invoke(broker.toHandle(), arguments);
+                });
+        AtomicInteger polls = new AtomicInteger();
+        List<String> logged = new CopyOnWriteArrayList<>();
+        Supplier<LastWill> countedWill = () -> {
+            polls.incrementAndGet();
+            return will;
+        };
+        watch = new Thread(new StandstillWatch(
+                pulse, processOne, countedWill, login -> ControllerAccess.PLAIN, replaced::add, logged::add));
+        controller.record(2, EPOCH + 1, List.of(1L, 2L));
+        watch.start();
+
+        await("the kill is due").atMost(60, TimeUnit.SECONDS).until(() -> logged.toString()
+                .contains("killFrozenBroker"));
+        int lines = logged.size();
+        int enough = polls.get() + 20;
+        await("further polls").atMost(60, TimeUnit.SECONDS).until(() -> polls.get() > enough);
+
+        assertEquals(lines, logged.size(), logged.toString());
+        assertEquals(AgentConfig.UNKILLABLE, logged.get(lines - 1));
     }
 
     @Test

@@ -2,13 +2,17 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.LeaseMode;
+import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.EditDistance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -76,7 +80,10 @@ public record AgentConfig(
      * @throws IllegalArgumentException that names all mistakes, one a line
      */
     public static AgentConfig of(Host host, Properties properties) {
-        Reader reader = new Reader(properties);
+        return read(host, new Reader(properties));
+    }
+
+    private static AgentConfig read(Host host, Reader reader) {
         List<String> controllers = reader.addresses("controllerAddr");
         boolean lookUp = reader.bool("fetchControllerAddrByDnsLookup", false);
         long leaseMs = reader.number("masterLeaseMillis", DEFAULT_LEASE_MS, 300, 60_000);
@@ -87,6 +94,7 @@ public record AgentConfig(
         if (heartbeatMs > mostMs) {
             notices.add("brokerHeartbeatInterval is " + mostMs + " ms, not " + heartbeatMs
                     + " ms: three heartbeats fit into masterLeaseMillis and controllerHeartBeatTimeoutMills");
+            heartbeatMs = reader.use("brokerHeartbeatInterval", mostMs);
         }
         int priority =
                 (int) reader.number("brokerElectionPriority", Integer.MAX_VALUE, Integer.MIN_VALUE, Integer.MAX_VALUE);
@@ -119,7 +127,7 @@ public record AgentConfig(
                 learner,
                 mode,
                 leaseMs,
-                Math.min(heartbeatMs, mostMs),
+                heartbeatMs,
                 timeoutMs,
                 brokerPeriodMs,
                 controllerPeriodMs,
@@ -154,12 +162,25 @@ public record AgentConfig(
         return mistakes;
     }
 
+    /**
+     * Every key that the agent reads, with its effective value. None of them is a secret. Written to a file with {@link
+     * BrokerConf#line}, they give the same configuration again.
+     *
+     * @throws IllegalArgumentException as {@link #of} does
+     */
+    public static SortedMap<String, String> effective(Properties properties) {
+        Reader reader = new Reader(properties);
+        read(NO_HOST, reader);
+        return Collections.unmodifiableSortedMap(reader.effective);
+    }
+
     /** Reads values and collects what is wrong with them. */
     private static final class Reader {
         private static final String IPV4 = "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}";
 
         private final Properties properties;
         private final List<String> mistakes = new ArrayList<>();
+        private final SortedMap<String, String> effective = new TreeMap<>();
 
         Reader(Properties properties) {
             this.properties = properties;
@@ -168,12 +189,12 @@ public record AgentConfig(
         long number(String key, long byDefault, long least, long most) {
             String text = text(key);
             if (text.isEmpty()) {
-                return byDefault;
+                return use(key, byDefault);
             }
             try {
                 long value = Long.parseLong(text);
                 if (value >= least && value <= most) {
-                    return value;
+                    return use(key, value);
                 }
             } catch (NumberFormatException notANumber) {
                 // The error is reported below, with the values that would be right.
@@ -187,14 +208,16 @@ public record AgentConfig(
             if (!text.isEmpty() && !text.equals("true") && !text.equals("false")) {
                 mistake(key + " is true or false, not \"" + text + "\"");
             }
-            return text.isEmpty() ? byDefault : text.equals("true");
+            return use(key, text.isEmpty() ? byDefault : text.equals("true"));
         }
 
         LeaseMode leaseMode() {
-            String text = text("masterLeaseMode");
+            String given = text("masterLeaseMode");
+            String text = given.isEmpty() ? "safe" : given;
             for (LeaseMode mode : LeaseMode.values()) {
-                if (text.isEmpty() || mode.name().equalsIgnoreCase(text)) {
-                    return text.isEmpty() ? LeaseMode.SAFE : mode;
+                if (mode.name().equalsIgnoreCase(text)) {
+                    use("masterLeaseMode", mode.name().toLowerCase(Locale.ROOT));
+                    return mode;
                 }
             }
             mistake("masterLeaseMode is safe, available or strict, not \"" + text + "\"");
@@ -203,7 +226,7 @@ public record AgentConfig(
 
         /** A program with arguments, separated by blanks. */
         List<String> program(String key) {
-            List<String> words = List.of(text(key).split("\\s+"));
+            List<String> words = List.of(use(key, text(key)).split("\\s+"));
             if (words.get(0).isEmpty()) {
                 return List.of();
             }
@@ -219,7 +242,7 @@ public record AgentConfig(
             if (!text.isEmpty() && !text.matches(IPV4)) {
                 mistake(key + " is an IPv4 address such as 10.0.0.100, not \"" + text + "\"");
             }
-            return text;
+            return use(key, text);
         }
 
         /** Empty if it is not given. */
@@ -229,7 +252,7 @@ public record AgentConfig(
                 mistake(key + " is a name of up to 64 letters, digits, dots, dashes and underscores, not \"" + text
                         + "\"");
             }
-            return text;
+            return use(key, text);
         }
 
         List<String> addresses(String key) {
@@ -242,6 +265,7 @@ public record AgentConfig(
                     mistake(key + " is host:port of each controller, separated by semicolons; not \"" + address + "\"");
                 }
             }
+            use(key, String.join(";", addresses));
             return addresses;
         }
 
@@ -254,6 +278,12 @@ public record AgentConfig(
                     }
                 }
             }
+        }
+
+        /** Records the effective value of a key. */
+        <T> T use(String key, T value) {
+            effective.put(key, BrokerConf.asChosen(key, value.toString()));
+            return value;
         }
 
         void mistake(String text) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.LeaseMode;
+import io.mqcontroller.proto.config.BrokerConf;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -13,7 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentConfigTest {
     private static final AgentConfig.Host HOST =
@@ -90,6 +95,47 @@ class AgentConfigTest {
                 AgentConfig.of(HOST, properties(Map.of("controllerAddr", "h:1", "brokerHeartbeatInterval", "1000")));
         assertEquals(666, config.settings().heartbeatIntervalMs());
         assertEquals(1, config.notices().size());
+    }
+
+    @Test
+    void theEffectiveValuesIncludeDefaultsAndLimits() {
+        Map<String, String> defaults = AgentConfig.effective(properties(Map.of("controllerAddr", "h1:1, h2:1")));
+        assertTrue(defaults.keySet().containsAll(AgentConfig.OWN_KEYS), defaults.toString());
+        assertEquals("h1:1;h2:1", defaults.get("controllerAddr"));
+        assertEquals("safe", defaults.get("masterLeaseMode"));
+        assertEquals("2000", defaults.get("controllerHeartBeatTimeoutMills"));
+        assertEquals("500", defaults.get("brokerHeartbeatInterval"));
+
+        Map<String, String> limited =
+                AgentConfig.effective(properties(Map.of("controllerAddr", "h:1", "brokerHeartbeatInterval", "900")));
+        assertEquals("666", limited.get("brokerHeartbeatInterval"));
+    }
+
+    /** The second one has a heartbeat interval that is limited to 1000, which the reader takes for RocketMQ's default. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "masterLeaseMillis=3000\nbrokerHeartbeatInterval=2000",
+                "masterLeaseMillis=10000\nmasterLeaseMode=Strict\nasyncLearner=TRUE\nbrokerElectionPriority=-1",
+                "roleChangeCommand=/bin/sh a\\\\b \\#1\nmasterAddress=192.0.2.100\nbrokerZone=z\nkillFrozenBroker=true"
+            })
+    void theEffectiveValuesMeanTheSameAsAFile(String lines, @TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("broker.conf"), "controllerAddr=n0-10.0.0.1:1\n" + lines);
+        Properties given = BrokerConf.read(file, Set.of()).properties();
+        Map<String, String> effective = AgentConfig.effective(given);
+
+        Files.write(
+                file,
+                effective.entrySet().stream()
+                        .map(entry -> BrokerConf.line(entry.getKey(), entry.getValue()))
+                        .toList());
+        Properties again = BrokerConf.read(file, Set.of()).properties();
+
+        assertEquals(effective, AgentConfig.effective(again));
+        assertEquals(
+                AgentConfig.of(HOST, given).settings(),
+                AgentConfig.of(HOST, again).settings());
     }
 
     @Test

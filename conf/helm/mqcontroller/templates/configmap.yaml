@@ -22,5 +22,6 @@ data:
     tls.server.trustCertPath = /etc/mqcontroller-tls/ca.crt
     {{- end }}
     {{- range $key, $value := .Values.configuration }}
-    {{ $key }} = {{ $value }}
+    {{- /* Helm reads the numbers of a values file as floats, and would print 1000000 as 1e+06. */}}
+    {{ $key }} = {{ if kindIs "float64" $value }}{{ toJson $value }}{{ else }}{{ $value }}{{ end }}
     {{- end }}

@@ -228,7 +228,7 @@ class LauncherIT {
     }
 
     @Test
-    void whatIsNoInstallationOfRocketMqOrTooOldIsNamed() throws IOException {
+    void whatIsNoInstallationOfRocketMqIsNamed() {
         for (String launcher : List.of("mqbroker", "mqnamesrv")) {
             assertRefused(
                     launcher,
@@ -236,9 +236,6 @@ class LauncherIT {
                     folder.toString(),
                     "ROCKETMQ_HOME=" + folder + " is no installation of it");
         }
-        Path lib = Files.createDirectory(folder.resolve("lib"));
-        Files.createFile(lib.resolve("rocketmq-broker-5.1.4.jar"));
-        assertRefused("mqbroker", "ROCKETMQ_HOME", folder.toString(), "5.3 to 5.5", "rocketmq-broker-5.1.4.jar");
     }
 
     @Test

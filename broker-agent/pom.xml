@@ -18,6 +18,8 @@
 
   <dependencies>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-proto</artifactId></dependency>
+    <!-- Reads the class files of the broker's RocketMQ. -->
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
 
     <!-- Apache's broker, for the package rocketmq only; the broker that runs brings its own. Without what they depend on, which
          would come into the versions of our own libraries. Netty and RocksDB are ours here: a few signatures name their
@@ -126,7 +128,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The jar that goes into a broker: ours, and protobuf under another name, for the broker has a protobuf of its own. -->
+        <!-- The jar that goes into a broker: ours, and protobuf and ASM under other names, for the broker may have its own. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -140,6 +142,7 @@
                 <includes>
                   <include>io.mqcontroller:mqcontroller-proto</include>
                   <include>com.google.protobuf:protobuf-java</include>
+                  <include>org.ow2.asm:asm</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -152,11 +155,19 @@
                   <includes><include>com/google/protobuf/**</include></includes>
                   <excludes><exclude>**/*.proto</exclude></excludes>
                 </filter>
+                <filter>
+                  <artifact>org.ow2.asm:asm</artifact>
+                  <includes><include>org/objectweb/asm/**</include></includes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
                   <pattern>com.google.protobuf</pattern>
                   <shadedPattern>io.mqcontroller.agent.protobuf</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.objectweb.asm</pattern>
+                  <shadedPattern>io.mqcontroller.agent.asm</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

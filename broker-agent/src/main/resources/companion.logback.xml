@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- RocketMQ's classes, which the companion of a broker uses for TLS, would write into the broker's own logs. -->
+<!-- For processes beside a broker (the companion, -p and check runs): RocketMQ's classes would write into the broker's own logs. -->
 <configuration>
   <root level="OFF"/>
 </configuration>

@@ -1,7 +1,9 @@
 package io.mqcontroller.agent;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -107,6 +109,33 @@ class LayersTest {
                     .resideInAnyPackage(layers.subList(0, i).toArray(String[]::new))
                     .check(CLASSES);
         }
+    }
+
+    /** Or the check at the start would not know that the agent needs it. */
+    @Test
+    void onlyTheCompatibilityLayerOpensHiddenMembersOrComparesVersions() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("HiddenAccess")
+                .should()
+                .callMethodWhere(target(name("setAccessible")))
+                .check(CLASSES);
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("org.apache.rocketmq.common.MQVersion$Version")
+                .check(CLASSES);
+    }
+
+    @Test
+    void linkageKnowsClassFilesOnly() {
+        classes()
+                .that()
+                .resideInAPackage(ROOT + "linkage..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("java..", "org.objectweb.asm..", ROOT + "linkage..")
+                .check(CLASSES);
     }
 
     /** Commands look at a store where no broker's classes are. */

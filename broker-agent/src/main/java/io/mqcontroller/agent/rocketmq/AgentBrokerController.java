@@ -3,21 +3,16 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
-import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
-import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
+import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
-import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
-import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.common.TlsMode;
-import org.apache.rocketmq.remoting.netty.NettyClientConfig;
-import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 
@@ -29,16 +24,11 @@ final class AgentBrokerController extends BrokerController {
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
-    AgentBrokerController(
-            BrokerConfig brokerConfig,
-            NettyServerConfig serverConfig,
-            NettyClientConfig clientConfig,
-            AgentStoreConfig storeConfig,
-            AuthConfig authConfig,
-            Properties properties) {
-        super(brokerConfig, serverConfig, clientConfig, storeConfig, authConfig);
-        this.properties = properties;
-        login = BrokerLogin.of(clientConfig, authConfig);
+    AgentBrokerController(BrokerSettings settings, ControllerAccess login) {
+        super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
+        this.login = login;
+        properties = settings.properties();
+        getConfiguration().registerConfig(properties);
     }
 
     /** The state of the agent; empty before its first step. */

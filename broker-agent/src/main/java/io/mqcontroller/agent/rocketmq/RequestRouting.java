@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
+import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
@@ -50,6 +51,7 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
     }
 
     void serveAgentRequests(BrokerAgent agent, DamageReports damageReports) {
+        AgentRequestAuthorization.register();
         // One range at a time, so that clients keep the disk.
         ExecutorService logReader = new ThreadPoolExecutor(
                 1,

@@ -1,11 +1,13 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
@@ -48,6 +50,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final WritesInProgress writes;
     private final ClientForwarding forwarding;
     private final PeerClient peers;
+    private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
+            RocketMqRelease.running().toString(),
+            RocketMqRelease.running().warning().orElse("")));
 
     /** The fields from here on belong to the agent's thread. */
     private MessageCount messages = new MessageCount();
@@ -229,6 +234,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<LogComparison> logComparison() {
         return comparer.map(LogComparer::report);
+    }
+
+    @Override
+    public Optional<BrokerRelease> release() {
+        return release;
     }
 
     @Override

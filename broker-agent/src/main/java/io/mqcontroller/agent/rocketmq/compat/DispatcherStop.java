@@ -5,7 +5,7 @@ import org.apache.rocketmq.common.ServiceThread;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
- * Ends the thread that builds a store's queues. RocketMQ waits for it to reach the end of the log: 5 s in vain if half a message is there,
+ * Ends the thread that builds a store's queues. All releases wait for it to reach the end of the log: 5 s in vain if half a message is there,
  * and in 5.3.2 and 5.3.3 90 s, with one core busy, if a part is not confirmed. So the thread is told that it has reached the end.
  */
 public final class DispatcherStop {

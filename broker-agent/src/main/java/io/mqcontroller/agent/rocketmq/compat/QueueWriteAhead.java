@@ -3,12 +3,12 @@ package io.mqcontroller.agent.rocketmq.compat;
 import static org.apache.rocketmq.store.ConsumeQueue.CQ_STORE_UNIT_SIZE;
 import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
 
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.store.CommitLogDispatcher;
 import org.apache.rocketmq.store.ConsumeQueue;
@@ -20,11 +20,11 @@ import org.apache.rocketmq.store.logfile.MappedFile;
  * Writes a message's entry into its queue's file before RocketMQ does, and holds up all queues for as long as that fails. RocketMQ goes on
  * without an entry that the disk does not take. Up to 5.3 the queue grows by zeros, which consumers skip, and their offsets reach the next
  * master. Later releases give the place to the next message, and the queue is out of step with those of other replicas for good. To look
- * at the entry afterwards would be too late: a consumer may have been there first.
+ * at the entry afterwards would be too late: a consumer may have been there first. Needed in all releases.
  */
 public final class QueueWriteAhead implements CommitLogDispatcher {
     /** Later releases stand still on a disk that has failed, and a full one refuses only new pages: they are spared the other writes. */
-    private static final boolean EVERY_ENTRY = MQVersion.CURRENT_VERSION <= MQVersion.Version.V5_3_9.ordinal();
+    private static final boolean EVERY_ENTRY = RocketMqRelease.running().has(Trait.QUEUE_GROWS_BY_FAILED_ENTRY);
 
     /** RocketMQ logs the failure and tries the message again at once. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);

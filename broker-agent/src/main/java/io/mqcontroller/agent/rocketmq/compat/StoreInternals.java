@@ -1,213 +1,177 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
-import io.mqcontroller.agent.rocketmq.replication.AgentHaClient;
-import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
-import io.mqcontroller.agent.rocketmq.replication.EpochFile;
+import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.call;
+import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.get;
+import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
+
+import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import io.netty.handler.ssl.SslContext;
-import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
-import org.apache.rocketmq.common.CountDownLatch2;
+import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
+import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.ServiceThread;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.remoting.CommandCustomHeader;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.common.TlsMode;
-import org.apache.rocketmq.remoting.netty.NettyRemotingAbstract;
-import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.protocol.RequestHeaderRegistry;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.MessageStore;
-import org.apache.rocketmq.store.ha.DefaultHAService;
-import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.apache.rocketmq.store.ha.io.AbstractHAReader;
 import org.apache.rocketmq.store.ha.io.HAWriter;
-import org.apache.rocketmq.store.plugin.AbstractPluginMessageStore;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 
-/**
- * Reaches by reflection into private parts of Apache's broker, store and ports. A part that is not as expected stops the start, with the
- * reason.
- */
+/** Gives typed access to the hidden members of RocketMQ's broker, store and ports. Needed in all releases unless stated. */
 public final class StoreInternals {
     private StoreInternals() {}
 
-    /**
-     * Replaces the store's replication, before the store is loaded: it makes its own in the constructor, without a
-     * choice.
-     */
-    public static void replaceReplication(MessageStore store, ConfirmedHaService replication) {
-        set(DefaultMessageStore.class, innermost(store), "haService", replication);
+    /** Replaces the store's replication before the store is loaded. In controller mode RocketMQ offers no choice of it. */
+    public static void replaceReplication(DefaultMessageStore store, AutoSwitchHAService replication) {
+        set(Hidden.HA_SERVICE_OF_STORE, store, replication);
     }
 
     /** Replaces the epoch file, after the replication has made its own, and before that is used. */
-    public static void replaceEpochFile(ConfirmedHaService replication, EpochFile epochs) {
-        set(AutoSwitchHAService.class, replication, "epochCache", epochs);
+    public static void replaceEpochFile(AutoSwitchHAService replication, EpochFileCache epochs) {
+        set(Hidden.EPOCH_FILE, replication, epochs);
     }
 
     /**
      * Replaces the list of connections, before there is one. RocketMQ walks its own without a lock while slaves come
      * and go, and then a change of the SyncStateSet, or a message's acknowledgement, fails.
      */
-    public static void replaceConnections(ConfirmedHaService replication) {
-        set(DefaultHAService.class, replication, "connectionList", new CopyOnWriteArrayList<HAConnection>());
+    public static void replaceConnections(AutoSwitchHAService replication) {
+        set(Hidden.CONNECTIONS, replication, new CopyOnWriteArrayList<HAConnection>());
     }
 
-    /** Sets the client that copies the master's log, while there is no other. */
-    public static void replaceClient(ConfirmedHaService replication, AgentHaClient client) {
-        set(AutoSwitchHAService.class, replication, "haClient", client);
+    /** Sets the client that replicates the master's log, while there is no other. */
+    public static void replaceClient(AutoSwitchHAService replication, AutoSwitchHAClient client) {
+        set(Hidden.CLIENT, replication, client);
     }
 
     /** Has the client tell the master where its log ends before it waits for what the master sends. */
-    public static void makeReportDue(AgentHaClient client) {
-        set(AutoSwitchHAClient.class, client, "lastWriteTimestamp", 0L);
+    public static void makeReportDue(AutoSwitchHAClient client) {
+        set(Hidden.LAST_WRITE, client, 0L);
     }
 
-    /** Shows what the client has read from its master, before it goes by it. Anew after each {@code init}. */
-    public static void afterEachRead(AgentHaClient client, Consumer<ByteBuffer> look) {
-        ByteBuffer read = (ByteBuffer) get(AutoSwitchHAClient.class, client, "byteBufferRead");
-        ((AbstractHAReader) get(AutoSwitchHAClient.class, client, "haReader")).registerHook(bytes -> look.accept(read));
+    /** Shows what the client has read from its master, before it acts on it. Needed again after each {@code init}. */
+    public static void afterEachRead(AutoSwitchHAClient client, Consumer<ByteBuffer> inspect) {
+        ByteBuffer read = (ByteBuffer) get(Hidden.READ_BUFFER, client);
+        ((AbstractHAReader) get(Hidden.READER, client)).registerHook(bytes -> inspect.accept(read));
     }
 
-    /** Leaves it to {@code gate} whether and when the client tells its master anything. Anew after each {@code init}. */
-    public static void aroundEachWrite(AgentHaClient client, AgentHaClient.WriteGate gate) {
-        HAWriter writer = (HAWriter) get(AutoSwitchHAClient.class, client, "haWriter");
-        set(AutoSwitchHAClient.class, client, "haWriter", new HAWriter() {
-            @Override
-            public boolean write(SocketChannel channel, ByteBuffer frame) throws IOException {
-                // The client uses its buffer again.
-                ByteBuffer copy =
-                        ByteBuffer.allocate(frame.remaining()).put(frame).flip();
-                return gate.pass(() -> writer.write(channel, copy));
-            }
-        });
+    /** Wraps what the client writes to its master with. Needed again after each {@code init}. */
+    public static void wrapWriter(AutoSwitchHAClient client, UnaryOperator<HAWriter> wrapper) {
+        set(Hidden.WRITER, client, wrapper.apply((HAWriter) get(Hidden.WRITER, client)));
     }
 
     /** Has the client record the next epoch that it is told, even if an earlier connection told the same: the log may be another. */
-    public static void forgetReceivedEpoch(AgentHaClient client) {
-        set(AutoSwitchHAClient.class, client, "currentReceivedEpoch", -1);
+    public static void forgetReceivedEpoch(AutoSwitchHAClient client) {
+        set(Hidden.RECEIVED_EPOCH, client, -1);
+    }
+
+    static ServiceThread flowMonitorOf(AutoSwitchHAClient client) {
+        return (ServiceThread) get(Hidden.FLOW_MONITOR, client);
+    }
+
+    static Selector selectorOf(AutoSwitchHAClient client) {
+        return (Selector) get(Hidden.SELECTOR, client);
     }
 
     /** Sets how a port that is not open yet speaks TLS. Up to 5.3.2 it looks up the mode when it opens. */
     static void replaceTls(RemotingServer port, TlsMode mode, SslContext tls) {
-        set(NettyRemotingAbstract.class, port, "sslContext", tls);
-        Object handler = get(NettyRemotingServer.class, port, "tlsModeHandler");
+        set(Hidden.TLS_CONTEXT, port, tls);
+        Object handler = get(Hidden.TLS_MODE_HANDLER, port);
         if (handler != null) {
-            set(handler.getClass(), handler, "tlsMode", mode);
+            set(Hidden.TLS_MODE, handler, mode);
         }
+    }
+
+    /** Needed from 5.5.1 on. */
+    @SuppressWarnings("unchecked") // The generic type of the field.
+    static void registerHeader(int requestCode, Class<? extends CommandCustomHeader> header) {
+        ((Map<Integer, Class<? extends CommandCustomHeader>>)
+                        get(Hidden.REQUEST_HEADERS, RequestHeaderRegistry.getInstance()))
+                .put(requestCode, header);
     }
 
     /** Ends the thread in a field, and starts another one in its place. */
-    static <T> void replaceThread(Class<T> type, T owner, String field, ServiceThread replacement) {
-        ((ServiceThread) get(type, owner, field)).shutdown();
-        set(type, owner, field, replacement);
+    static void replaceThread(Hidden field, Object owner, ServiceThread replacement) {
+        ((ServiceThread) get(field, owner)).shutdown();
+        set(field, owner, replacement);
         replacement.start();
     }
 
-    /** The thread that copies the master's log; nothing if there is none. */
-    public static Optional<HaClientWaker> copyThread(HAClient client) {
-        if (!(client instanceof AutoSwitchHAClient)) {
-            return Optional.empty();
-        }
-        Object monitor = get(AutoSwitchHAClient.class, client, "flowMonitor");
-        return Optional.of(new HaClientWaker(
-                (ServiceThread) client,
-                threadOf((ServiceThread) client),
-                (Selector) get(AutoSwitchHAClient.class, client, "selector"),
-                List.of(napOf((ServiceThread) client), napOf((ServiceThread) monitor))));
-    }
-
-    /** What builds the queues from the log; each cut makes a new one. */
+    /** The thread that builds the queues from the log; each truncation makes a new one. */
     static ServiceThread dispatcher(DefaultMessageStore store) {
-        return (ServiceThread) get(DefaultMessageStore.class, store, "reputMessageService");
+        return (ServiceThread) get(Hidden.DISPATCHER, store);
     }
 
     public static void dispatchFrom(DefaultMessageStore store, long offset) {
-        ServiceThread dispatcher = dispatcher(store);
-        set(dispatcher.getClass(), dispatcher, "reputFromOffset", offset);
+        set(Hidden.DISPATCH_OFFSET, dispatcher(store), offset);
     }
 
-    /** What is due before this time is delivered at once from now on, and not put into the wheel. */
+    /** Null: it was never started. */
+    static Thread threadOf(ServiceThread service) {
+        return (Thread) get(Hidden.THREAD, service);
+    }
+
+    /** What is due before this time is delivered immediately from now on, and not put into the wheel. */
     public static void advanceWriteTime(TimerMessageStore timer, long timeMs) {
-        if ((long) get(TimerMessageStore.class, timer, "currWriteTimeMs") < timeMs) {
-            set(TimerMessageStore.class, timer, "currWriteTimeMs", timeMs);
+        if ((long) get(Hidden.TIMER_WRITE_TIME, timer) < timeMs) {
+            set(Hidden.TIMER_WRITE_TIME, timer, timeMs);
         }
     }
 
     /** As RocketMQ does on a slave. */
     public static void clear(PopBufferMergeService popped) {
-        ((Map<?, ?>) get(PopBufferMergeService.class, popped, "buffer")).clear();
-        ((Map<?, ?>) get(PopBufferMergeService.class, popped, "commitOffsets")).clear();
+        ((Map<?, ?>) get(Hidden.POPPED, popped)).clear();
+        ((Map<?, ?>) get(Hidden.POPPED_OFFSETS, popped)).clear();
     }
 
-    /** Nothing for a queue in RocksDB. */
+    /** Deletes the offsets from RocksDB too. The method is protected before 5.4.0. */
+    public static void removeOffsets(ConsumerOffsetManager offsets, String topicAtGroup) {
+        call(Hidden.REMOVE_OFFSETS, offsets, topicAtGroup);
+    }
+
+    /** The method is protected up to 5.3.2. */
+    public static void putTopic(TopicConfigManager topics, TopicConfig topic) {
+        call(Hidden.PUT_TOPIC, topics, topic);
+    }
+
+    /** The method is protected up to 5.3.2. */
+    public static void putGroup(SubscriptionGroupManager groups, SubscriptionGroupConfig group) {
+        call(Hidden.PUT_GROUP, groups, group);
+    }
+
+    /** Empty for a queue in RocksDB. */
     public static Optional<MappedFileQueue> filesOf(ConsumeQueueInterface queue) {
-        return Stream.of(ConsumeQueue.class, BatchConsumeQueue.class)
-                .filter(type -> type.isInstance(queue))
-                .findFirst()
-                .map(type -> (MappedFileQueue) get(type, queue, "mappedFileQueue"));
+        if (queue instanceof BatchConsumeQueue batches) {
+            return Optional.of(batches.getMappedFileQueue());
+        }
+        return queue instanceof ConsumeQueue
+                ? Optional.of((MappedFileQueue) get(Hidden.QUEUE_FILES, queue))
+                : Optional.empty();
     }
 
-    /** Null: it was never started. */
-    static Thread threadOf(ServiceThread service) {
-        return (Thread) get(ServiceThread.class, service, "thread");
-    }
-
-    private static CountDownLatch2 napOf(ServiceThread thread) {
-        return (CountDownLatch2) get(ServiceThread.class, thread, "waitPoint");
-    }
-
+    /** The store below all plug-ins, such as tiered storage. */
     public static DefaultMessageStore innermost(MessageStore store) {
-        MessageStore inner = store;
-        while (inner instanceof AbstractPluginMessageStore) {
-            inner = (MessageStore) get(AbstractPluginMessageStore.class, inner, "next");
-        }
-        if (!(inner instanceof DefaultMessageStore)) {
-            throw new IllegalStateException("the agent works with RocketMQ's own stores, not with "
-                    + inner.getClass().getName());
-        }
-        return (DefaultMessageStore) inner;
-    }
-
-    private static Object get(Class<?> type, Object target, String name) {
-        try {
-            return field(type, name).get(target);
-        } catch (ReflectiveOperationException e) {
-            throw unknownRelease(type, name, e);
-        }
-    }
-
-    private static void set(Class<?> type, Object target, String name, Object value) {
-        try {
-            field(type, name).set(target, value);
-        } catch (ReflectiveOperationException e) {
-            throw unknownRelease(type, name, e);
-        }
-    }
-
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        Field field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
-    private static IllegalStateException unknownRelease(Class<?> type, String name, Exception cause) {
-        return new IllegalStateException(
-                "this release of RocketMQ is not known to the agent (5.3 to 5.5 are): " + type.getSimpleName()
-                        + " has no usable field " + name,
-                cause);
+        return (DefaultMessageStore) store.getCommitLog().getMessageStore();
     }
 }

@@ -20,8 +20,8 @@ import org.apache.rocketmq.remoting.netty.TlsHelper;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 
 /**
- * Makes the certificate of a broker's ports when the first client speaks TLS, or some seconds after the start. RocketMQ makes one for
- * each port before it opens them, which takes seconds in a JVM that has just begun: so much later a broker that was killed would be
+ * Makes the certificate of a broker's ports when the first client speaks TLS, or some seconds after the start. All releases make one for
+ * each port before they open them, which takes seconds in a JVM that has just begun: so much later a broker that was killed would be
  * back.
  */
 public final class TlsOnDemand extends SslContext {

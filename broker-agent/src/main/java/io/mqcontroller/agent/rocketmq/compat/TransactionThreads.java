@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
+import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.transaction.TransactionMetricsFlushService;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
@@ -11,19 +13,17 @@ public final class TransactionThreads {
 
     /** When the broker is initialized; it ends the new threads as it would have ended its own. */
     public static void replaceIn(BrokerController broker) {
-        StoreInternals.replaceThread(
-                BrokerController.class, broker, "transactionMetricsFlushService", new MetricsSaver(broker));
+        if (RocketMqRelease.running().has(Trait.BUSY_TRANSACTION_METRICS)) {
+            StoreInternals.replaceThread(Hidden.TRANSACTION_METRICS, broker, new MetricsSaver(broker));
+        }
         // A plug-in may bring a service of its own.
         if (broker.getTransactionalMessageService() instanceof TransactionalMessageServiceImpl transactions) {
             StoreInternals.replaceThread(
-                    TransactionalMessageServiceImpl.class,
-                    transactions,
-                    "transactionalOpBatchService",
-                    new OutcomeWriter(broker, transactions));
+                    Hidden.TRANSACTION_OUTCOMES, transactions, new OutcomeWriter(broker, transactions));
         }
     }
 
-    /** Saves the metrics. RocketMQ polls the wall clock until its first turn, and for as long as that clock was set back. */
+    /** Saves the metrics. Up to 5.5.0 RocketMQ polls the wall clock until its first turn, and for as long as that clock was set back. */
     private static final class MetricsSaver extends TransactionMetricsFlushService {
         private final BrokerController broker;
 
@@ -46,7 +46,7 @@ public final class TransactionThreads {
     }
 
     /**
-     * Writes down which transactions have ended. RocketMQ counts its next turn from its last write, which lies in the past as soon as
+     * Writes down which transactions have ended. All releases count their next turn from the last write, which lies in the past as soon as
      * no more come: so on each former master.
      */
     private static final class OutcomeWriter extends TransactionalOpBatchService {

@@ -23,7 +23,7 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     }
 
     /** Tells people what the configuration asks for in vain. */
-    public Optional<String> overruled() {
+    Optional<String> overruled() {
         return super.isEnableBuildConsumeQueueConcurrently()
                 ? Optional.of(
                         "enableBuildConsumeQueueConcurrently is taken for false: queues would miss messages after a failover")

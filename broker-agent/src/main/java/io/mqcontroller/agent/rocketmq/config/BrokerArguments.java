@@ -10,16 +10,24 @@ import java.util.Optional;
  * Arguments of {@code mqbroker}, in all forms in which RocketMQ's own launcher takes them: {@code -c FILE}, {@code -cFILE},
  * {@code --configFile FILE}, {@code --configFile=FILE}.
  *
+ * @param file empty only for a check of RocketMQ alone
  * @param nameServers wins over the file's; empty: not given
  * @param print which keys to print instead of starting; empty: none
+ * @param check {@code --check}: whether to run the checks of a start instead of starting
  * @param proxy {@code --enable-proxy}: whether a proxy runs in the same process
  * @param proxyFile {@code -pc}: its configuration; empty: the installation's
  */
 public record BrokerArguments(
-        Path file, String nameServers, Optional<Print> print, boolean proxy, Optional<Path> proxyFile) {
+        Optional<Path> file,
+        String nameServers,
+        Optional<Print> print,
+        boolean check,
+        boolean proxy,
+        Optional<Path> proxyFile) {
     static final String USAGE =
-            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m]; -p prints all keys as the"
-                    + " broker would have them, -m the important ones";
+            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m | --check]\n"
+                    + "-p prints the effective value of all keys, -m of the important ones\n"
+                    + "--check checks RocketMQ, and with -c the file and the store; it starts and changes nothing";
 
     public enum Print {
         ALL,
@@ -32,6 +40,7 @@ public record BrokerArguments(
         Path file = null;
         String nameServers = "";
         Print print = null;
+        boolean check = false;
         boolean proxy = false;
         Path proxyFile = null;
         while (!left.isEmpty()) {
@@ -49,17 +58,28 @@ public record BrokerArguments(
                 print = Print.ALL;
             } else if (option.equals("-m") || option.equals("--printImportantConfig")) {
                 print = Print.IMPORTANT;
+            } else if (option.equals("--check")) {
+                check = true;
             } else if (option.equals("--enable-proxy")) {
                 proxy = true;
             } else {
                 throw new IllegalArgumentException(option + " is no option of mqbroker\n" + USAGE);
             }
         }
-        if (file == null) {
+        if (check ? print != null : file == null) {
             throw new IllegalArgumentException(USAGE);
         }
         return new BrokerArguments(
-                file, nameServers, Optional.ofNullable(print), proxy, Optional.ofNullable(proxyFile));
+                Optional.ofNullable(file),
+                nameServers,
+                Optional.ofNullable(print),
+                check,
+                proxy,
+                Optional.ofNullable(proxyFile));
+    }
+
+    public boolean starts() {
+        return print.isEmpty() && !check;
     }
 
     private static Optional<String> value(String option, String letter, String name, Deque<String> left) {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * Finds values of {@code broker.conf} that RocketMQ can't read: it keeps its default then, without a word, so that a
  * broker that should sync each message does not.
  */
-public final class TypedValues {
+final class TypedValues {
     private TypedValues() {}
 
     /**
@@ -22,7 +22,7 @@ public final class TypedValues {
      * @param parts RocketMQ's configuration, with its defaults
      * @return a line for each value that counts otherwise than it is written
      */
-    public static List<String> settle(Properties conf, List<Object> parts) {
+    static List<String> settle(Properties conf, List<Object> parts) {
         List<String> notices = new ArrayList<>();
         for (String key : new TreeSet<>(conf.stringPropertyNames())) {
             for (Object part : parts) {

@@ -7,7 +7,7 @@ import java.util.Properties;
 import org.apache.rocketmq.common.MixAll;
 
 /** Warns of features that keep their progress in a RocksDB of their own, which no slave gets. */
-public final class UncopiedProgress {
+final class UncopiedProgress {
     /** By their keys, for older releases have no getters for them. */
     private static final List<Map.Entry<String, String>> FEATURES = List.of(
             Map.entry("timerRocksDBEnable", "timed messages"),
@@ -21,7 +21,7 @@ public final class UncopiedProgress {
      *
      * @param parts RocketMQ's configuration, with the file's values
      */
-    public static List<String> warnings(List<Object> parts) {
+    static List<String> warnings(List<Object> parts) {
         Properties inForce = new Properties();
         parts.forEach(part -> inForce.putAll(MixAll.object2Properties(part)));
         List<String> warnings = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -21,14 +22,15 @@ public final class ClientRequests {
         RequestCode.SEND_BATCH_MESSAGE,
         RequestCode.CONSUMER_SEND_MSG_BACK
     };
-    /** Not in RocketMQ 5.3.0. */
-    private static final int RECALL_MESSAGE = 370;
     /**
      * Request codes, besides sends, whose processors store what a client sends and answer from the same call. Not every
      * release knows all of them.
      */
     private static final int[] OTHER_WRITE_CODES = {
-        RequestCode.END_TRANSACTION, RequestCode.SEND_REPLY_MESSAGE, RequestCode.SEND_REPLY_MESSAGE_V2, RECALL_MESSAGE
+        RequestCode.END_TRANSACTION,
+        RequestCode.SEND_REPLY_MESSAGE,
+        RequestCode.SEND_REPLY_MESSAGE_V2,
+        CompatibilityTable.RECALL_MESSAGE
     };
 
     private static final int FORWARDING_THREADS = 8;

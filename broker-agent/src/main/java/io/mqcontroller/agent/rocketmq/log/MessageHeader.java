@@ -8,7 +8,7 @@ public final class MessageHeader {
     /** Size and magic code: with less nothing is known. */
     public static final int MIN_BYTES = 2 * Integer.BYTES;
 
-    private static final int OFFSET_POSITION = 28;
+    private static final int OFFSET_POSITION = MessageDecoder.MESSAGE_PHYSIC_OFFSET_POSITION;
 
     /** Up to the message's own offset in the log. */
     public static final int BYTES = OFFSET_POSITION + Long.BYTES;

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ public final class ReplicaLog implements MasterLog {
         }
 
         boolean isUnknownRequest() {
-            return code == ResponseCode.REQUEST_CODE_NOT_SUPPORTED;
+            return AgentRequestAuthorization.mayLackAgent(code);
         }
     }
 
@@ -132,7 +133,11 @@ public final class ReplicaLog implements MasterLog {
         try {
             return Arrays.equals(
                     message, ask(RemotingCommand.createRequestCommand(RequestCode.VIEW_MESSAGE_BY_ID, header)));
-        } catch (RefusedException nothingThere) {
+        } catch (RefusedException e) {
+            if (e.code == ResponseCode.NO_PERMISSION) {
+                // It says nothing about the message, and "no" would truncate this replica's log.
+                throw e;
+            }
             return false;
         }
     }

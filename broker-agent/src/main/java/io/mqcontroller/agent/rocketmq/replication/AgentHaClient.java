@@ -1,11 +1,13 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import java.io.IOException;
 import java.net.SocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,15 +19,15 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnectionState;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.apache.rocketmq.store.ha.io.HAWriter;
 
 /**
  * RocketMQ's client that copies the master's log, made to begin at once, to confirm only what is whole and, with {@code SYNC_FLUSH},
  * synced, and to survive a full disk. The log is mapped into memory: touching a page for which there is no room throws an error that is
  * no exception, and RocketMQ's thread would end by it, without closing its connection, and never be started again.
  */
-public class AgentHaClient extends AutoSwitchHAClient {
+class AgentHaClient extends WakeableHaClient {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     /** Time for a master to notice that its disk has failed. From then on it takes nobody out of the SyncStateSet. */
@@ -46,12 +48,6 @@ public class AgentHaClient extends AutoSwitchHAClient {
     private Optional<SyncedConfirmations> synced = Optional.empty();
 
     private long connectedNanos;
-
-    /** Lets a frame go to the master, now or later; false ends the connection. */
-    @FunctionalInterface
-    public interface WriteGate {
-        boolean pass(Confirmation frame) throws IOException;
-    }
 
     AgentHaClient(
             AutoSwitchHAService service,
@@ -92,9 +88,18 @@ public class AgentHaClient extends AutoSwitchHAClient {
                 HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
         });
-        StoreInternals.aroundEachWrite(this, this::pass);
+        StoreInternals.wrapWriter(this, writer -> new HAWriter() {
+            @Override
+            public boolean write(SocketChannel channel, ByteBuffer frame) throws IOException {
+                // The client uses its buffer again.
+                ByteBuffer copy =
+                        ByteBuffer.allocate(frame.remaining()).put(frame).flip();
+                return pass(() -> writer.write(channel, copy));
+            }
+        });
     }
 
+    /** Lets a frame go to the master, now or later; false ends the connection. */
     private boolean pass(Confirmation frame) throws IOException {
         return copied.map(this::mayConfirm).orElse(true)
                 && (synced.isPresent() ? synced.get().offer(frame) : frame.send());
@@ -174,8 +179,12 @@ public class AgentHaClient extends AutoSwitchHAClient {
 
     private boolean replicates() {
         SocketAddress address = NetworkUtil.string2SocketAddress(getHaMasterAddress());
-        try (SocketChannel channel = RemotingHelper.connect(address, 500)) {
-            return channel != null;
+        try {
+            return interruptibly(() -> {
+                try (SocketChannel channel = RemotingHelper.connect(address, 500)) {
+                    return channel != null;
+                }
+            });
         } catch (IOException e) {
             return false;
         }

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
@@ -14,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -97,7 +98,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public boolean changeToMasterWhenLastRoleIsMaster(int masterEpoch) {
         // Up to 5.3.3 a connection sends on under the epoch with which it began; a slave without an agent would later
         // cut off what it got. And no connection can send under an epoch that is forgotten.
-        if (MQVersion.CURRENT_VERSION < MQVersion.Version.V5_3_4.ordinal() || epochs.isFull()) {
+        if (RocketMqRelease.running().has(Trait.EPOCH_FIXED_PER_CONNECTION) || epochs.isFull()) {
             destroyConnections();
         }
         DefaultMessageStore store = getDefaultMessageStore();

@@ -13,7 +13,7 @@ import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
  * master that returns with messages of that epoch, which no other replica has, finds nothing to cut off, and keeps
  * another log than all others.
  */
-public final class EpochFile extends EpochFileCache {
+final class EpochFile extends EpochFileCache {
     EpochFile(String path) {
         super(path);
     }

@@ -1,13 +1,10 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-import io.mqcontroller.agent.rocketmq.compat.HaClientWaker;
-import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -15,6 +12,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.rocksdb.RocksDBException;
 
 /**
  * Switches a store between master and slave, and calls the {@link Broker} around it at the right steps. Switches come from one
@@ -66,7 +64,7 @@ public final class StoreRoleSwitch {
         return following;
     }
 
-    public void becomeMaster(MasterRole role) throws Exception {
+    public void becomeMaster(MasterRole role) throws RocksDBException {
         replication.setLocalBrokerId(role.brokerId());
         replication.setSyncStateSet(role.syncStateSet());
         boolean wasMaster = leading != null;
@@ -75,7 +73,7 @@ public final class StoreRoleSwitch {
             require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
         } else {
             broker.replicateMetadataFrom(Optional.empty());
-            require(atOnce(() -> replication.changeToMaster(role.epoch())), "master", role.epoch());
+            require(replication.changeToMaster(role.epoch()), "master", role.epoch());
             store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
             readableUntil = store.getMaxPhyOffset();
             broker.prepareMasterServices();
@@ -86,7 +84,7 @@ public final class StoreRoleSwitch {
         broker.announce(role.epoch(), Optional.of(role));
     }
 
-    public void becomeSlave(SlaveRole role) throws Exception {
+    public void becomeSlave(SlaveRole role) throws InterruptedException {
         SlaveRole before = following;
         leaveRole();
         replication.setLocalBrokerId(role.brokerId());
@@ -105,7 +103,7 @@ public final class StoreRoleSwitch {
             // Epochs that began in a part of the log that a crash has lost would count as written.
             replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
             require(
-                    atOnce(() -> replication.changeToSlave(role.masterAddress(), role.epoch(), role.brokerId())),
+                    replication.changeToSlave(role.masterAddress(), role.epoch(), role.brokerId()),
                     "slave",
                     role.epoch());
         }
@@ -126,7 +124,7 @@ public final class StoreRoleSwitch {
     public void connectNow() {
         HAClient client = replication.getHAClient();
         if (following != null && client != null && client.getCurrentState() == HAConnectionState.READY) {
-            StoreInternals.copyThread(client).ifPresent(HaClientWaker::wake);
+            client.wakeup();
         }
     }
 
@@ -153,11 +151,6 @@ public final class StoreRoleSwitch {
             LOG.warn("agent: the log can't be read from {} on, and ends there now", end.getAsLong());
         }
         readableUntil = NOTHING_WRITTEN;
-    }
-
-    private boolean atOnce(Callable<Boolean> change) throws Exception {
-        Optional<HaClientWaker> copying = StoreInternals.copyThread(replication.getHAClient());
-        return copying.isPresent() ? copying.get().awakeDuring(change) : change.call();
     }
 
     private static boolean hasSameMaster(SlaveRole before, SlaveRole now) {

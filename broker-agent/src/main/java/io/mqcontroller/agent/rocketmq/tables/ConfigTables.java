@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import java.lang.reflect.Method;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -11,12 +11,10 @@ import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.broker.topic.TopicQueueMappingManager;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.body.SubscriptionGroupWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
-import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
 /**
  * Copies topics and subscription groups from a master to its slave. Equal ones stay untouched, new ones are added
@@ -69,7 +67,7 @@ final class ConfigTables {
             makeAlike(
                     topics.getTopicConfigTable(),
                     theirs.getTopicConfigTable(),
-                    putter(topics, TopicConfigManager.class, "putTopicConfig", TopicConfig.class),
+                    topic -> StoreInternals.putTopic(topics, topic),
                     TopicValidator::isSystemTopic,
                     topics::deleteTopicConfig);
             topics.getDataVersion().assignNewOne(theirs.getDataVersion());
@@ -94,29 +92,12 @@ final class ConfigTables {
             makeAlike(
                     groups.getSubscriptionGroupTable(),
                     theirs.getSubscriptionGroupTable(),
-                    putter(
-                            groups,
-                            SubscriptionGroupManager.class,
-                            "putSubscriptionGroupConfig",
-                            SubscriptionGroupConfig.class),
+                    group -> StoreInternals.putGroup(groups, group),
                     MixAll::isSysConsumerGroup,
                     groups::deleteSubscriptionGroupConfig);
             groups.getDataVersion().assignNewOne(theirs.getDataVersion());
             groups.persist();
         }
-    }
-
-    /** By reflection: the method is protected up to RocketMQ 5.3.2. */
-    private static <C> Consumer<C> putter(Object manager, Class<?> declaring, String method, Class<C> config) {
-        return value -> {
-            try {
-                Method put = declaring.getDeclaredMethod(method, config);
-                put.setAccessible(true);
-                put.invoke(manager, value);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(method + " of this release of RocketMQ can't be called", e);
-            }
-        };
     }
 
     /** @param own the names that RocketMQ itself uses: a newer release has some that the master does not know */

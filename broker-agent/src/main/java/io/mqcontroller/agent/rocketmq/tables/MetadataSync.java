@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.tables.ChangesReply;
 import io.mqcontroller.agent.tables.ChangesRequest;
@@ -15,7 +16,6 @@ import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.SubscriptionGroupWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
 import org.apache.rocketmq.store.ha.HAClient;
@@ -156,7 +156,7 @@ final class MetadataSync implements Runnable {
                 handOver,
                 caughtUp ? ASK_PERIOD_MS : 0);
         RemotingCommand response = master.call(AgentRequest.METADATA_CHANGES.code(), null, question.toBytes());
-        if (response.getCode() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+        if (AgentRequestAuthorization.mayLackAgent(response.getCode())) {
             hasAgent = false;
             return;
         }

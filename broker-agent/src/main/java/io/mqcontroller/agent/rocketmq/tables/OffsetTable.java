@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,17 +15,9 @@ final class OffsetTable {
     private static final String SEPARATOR = ConsumerOffsetManager.TOPIC_GROUP_SEPARATOR;
 
     private final ConsumerOffsetManager offsets;
-    private final Method remove;
 
     OffsetTable(ConsumerOffsetManager offsets) {
         this.offsets = offsets;
-        try {
-            // Public from 5.4 on; it deletes from RocksDB.
-            remove = ConsumerOffsetManager.class.getDeclaredMethod("removeConsumerOffset", String.class);
-            remove.setAccessible(true);
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("this release of RocketMQ is not known to the agent (5.3 to 5.5 are)", e);
-        }
     }
 
     /** Sets the offsets of these pairs of topic and group to the master's; pairs without queues are removed. */
@@ -65,10 +56,6 @@ final class OffsetTable {
 
     private void remove(String topicAtGroup) {
         offsets.getOffsetTable().remove(topicAtGroup);
-        try {
-            remove.invoke(offsets, topicAtGroup);
-        } catch (IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException("the offsets of " + topicAtGroup + " could not be removed", e);
-        }
+        StoreInternals.removeOffsets(offsets, topicAtGroup);
     }
 }

@@ -5,24 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.rocketmq.common.CountDownLatch2;
-import org.apache.rocketmq.common.ServiceThread;
+import org.apache.rocketmq.common.utils.NetworkUtil;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnectionState;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 class SwitchDuringCopyTest {
     private static final long NAP_MS = 5_000;
+    private static final int HOUR_MS = 3_600_000;
     private static final int WITHIN_S = 20;
 
     private Master master;
@@ -92,22 +92,22 @@ class SwitchDuringCopyTest {
         assertTrue(client.wasRefused(), "the moment of this test");
     }
 
-    /** A call just before the thread falls asleep is lost, and so are all later calls. */
+    /** RocketMQ up to 5.5.0 loses such a call, and all later ones. */
     @Test
-    void aCallThatIsLostDoesNotDelayTheSwitch() throws Exception {
-        Client client = new Client(new MessageStoreConfig());
-        CountDownLatch asleep = new CountDownLatch(1);
-        client.replaceWaitPoint(new CountDownLatch2(1) {
+    void aCallJustBeforeTheThreadFallsAsleepIsNotLost() throws Exception {
+        CountDownLatch attempts = new CountDownLatch(3);
+        Client client = new Client(new MessageStoreConfig()) {
             @Override
-            public void reset() {
-                client.wakeup();
-                super.reset();
-                asleep.countDown();
+            public boolean connectMaster() {
+                attempts.countDown();
+                if (attempts.getCount() > 0) {
+                    wakeup();
+                }
+                return false;
             }
-        });
-        client.copyFrom(master);
-        master.close();
-        pass(asleep);
+        };
+        client.start();
+        pass(attempts);
         client.endsWithTheSwitch();
     }
 
@@ -118,13 +118,18 @@ class SwitchDuringCopyTest {
     @Test
     void aMasterThatIsGoneDoesNotDelayTheSwitch() throws Exception {
         CountDownLatch connecting = new CountDownLatch(1);
-        AtomicBoolean timeWasUp = new AtomicBoolean();
+        AtomicBoolean stillInterrupted = new AtomicBoolean(true);
         Client client = new Client(new MessageStoreConfig()) {
             @Override
             public boolean connectMaster() throws IOException {
-                connecting.countDown();
-                boolean connected = super.connectMaster();
-                timeWasUp.set(!Thread.currentThread().isInterrupted());
+                boolean connected = interruptibly(() -> {
+                    connecting.countDown();
+                    try (SocketChannel channel =
+                            RemotingHelper.connect(NetworkUtil.string2SocketAddress(getHaMasterAddress()), HOUR_MS)) {
+                        return channel != null;
+                    }
+                });
+                stillInterrupted.set(Thread.currentThread().isInterrupted());
                 return connected;
             }
         };
@@ -133,7 +138,7 @@ class SwitchDuringCopyTest {
             client.start();
             pass(connecting);
             client.endsWithTheSwitch();
-            assertFalse(timeWasUp.get(), "it was broken off");
+            assertFalse(stillInterrupted.get(), "the interrupt would close the next file");
         }
     }
 
@@ -172,8 +177,8 @@ class SwitchDuringCopyTest {
         }
     }
 
-    /** RocketMQ's own client, with sleeps that are too long to be missed. */
-    private static class Client extends AutoSwitchHAClient {
+    /** The client, with sleeps that are too long to be missed. */
+    private static class Client extends WakeableHaClient {
         private volatile boolean refused;
 
         Client(MessageStoreConfig config) throws Exception {
@@ -192,18 +197,12 @@ class SwitchDuringCopyTest {
         @Override
         protected void waitForRunning(long ms) {
             refused |= ms == 1;
-            super.waitForRunning(ms == NAP_MS ? TimeUnit.HOURS.toMillis(1) : ms);
+            super.waitForRunning(ms == NAP_MS ? HOUR_MS : ms);
         }
 
         /** Whether what the master sent did not fit the state. */
         boolean wasRefused() {
             return refused;
-        }
-
-        void replaceWaitPoint(CountDownLatch2 other) throws ReflectiveOperationException {
-            Field field = ServiceThread.class.getDeclaredField("waitPoint");
-            field.setAccessible(true);
-            field.set(this, other);
         }
 
         void copyFrom(Master master) {
@@ -214,20 +213,9 @@ class SwitchDuringCopyTest {
         }
 
         void endsWithTheSwitch() {
-            CompletableFuture<Boolean> done = CompletableFuture.supplyAsync(this::changeRole);
+            CompletableFuture<Void> done = CompletableFuture.runAsync(this::shutdown);
             await().atMost(WITHIN_S, TimeUnit.SECONDS).until(done::isDone);
             done.join();
-        }
-
-        private boolean changeRole() {
-            try {
-                return StoreInternals.copyThread(this).orElseThrow().awakeDuring(() -> {
-                    shutdown();
-                    return true;
-                });
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
         }
     }
 

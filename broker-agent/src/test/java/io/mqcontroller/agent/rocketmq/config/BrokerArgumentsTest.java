@@ -21,7 +21,7 @@ class BrokerArgumentsTest {
                 List.of("--configFile", "/etc/broker.conf"),
                 List.of("--configFile=/etc/broker.conf"))) {
             assertEquals(
-                    new BrokerArguments(FILE, "", Optional.empty(), false, Optional.empty()),
+                    new BrokerArguments(Optional.of(FILE), "", Optional.empty(), false, false, Optional.empty()),
                     BrokerArguments.parse(form.toArray(String[]::new)),
                     form.toString());
         }
@@ -30,7 +30,8 @@ class BrokerArgumentsTest {
     @Test
     void nameServersAndPrintingAreOptions() {
         assertEquals(
-                new BrokerArguments(FILE, "a:9876;b:9876", Optional.of(Print.ALL), false, Optional.empty()),
+                new BrokerArguments(
+                        Optional.of(FILE), "a:9876;b:9876", Optional.of(Print.ALL), false, false, Optional.empty()),
                 BrokerArguments.parse("-p", "-na:9876;b:9876", "-c", "/etc/broker.conf"));
         assertEquals(
                 Optional.of(Print.IMPORTANT),
@@ -41,9 +42,26 @@ class BrokerArgumentsTest {
     void aProxyIsAskedForAsOfRocketMq() {
         for (String file : List.of("-pc/etc/proxy.json", "--proxyConfigPath=/etc/proxy.json")) {
             assertEquals(
-                    new BrokerArguments(FILE, "", Optional.empty(), true, Optional.of(Path.of("/etc/proxy.json"))),
+                    new BrokerArguments(
+                            Optional.of(FILE),
+                            "",
+                            Optional.empty(),
+                            false,
+                            true,
+                            Optional.of(Path.of("/etc/proxy.json"))),
                     BrokerArguments.parse("-c/etc/broker.conf", "--enable-proxy", file));
         }
+    }
+
+    @Test
+    void aCheckNeedsNoFileAndPrintsNoKeys() {
+        assertEquals(
+                new BrokerArguments(Optional.empty(), "", Optional.empty(), true, false, Optional.empty()),
+                BrokerArguments.parse("--check"));
+        assertEquals(
+                Optional.of(FILE),
+                BrokerArguments.parse("--check", "-c/etc/broker.conf").file());
+        assertRefused("usage: mqbroker", "-c", "x", "--check", "-p");
     }
 
     @Test

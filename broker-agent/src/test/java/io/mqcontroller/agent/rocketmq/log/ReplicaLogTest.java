@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("stores")
 class ReplicaLogTest {
     private final List<Integer> asked = new ArrayList<>();
+    private int rejection = ResponseCode.REQUEST_CODE_NOT_SUPPORTED;
 
     /** RocketMQ counts all delayed messages for its own answer, while the slave waits. */
     @Test
@@ -37,6 +39,21 @@ class ReplicaLogTest {
         assertEquals(4_096, log.begin());
     }
 
+    /** From 5.5.1 on its authorization rejects the agents' codes. */
+    @Test
+    void aBrokerWithAuthorizationAndWithoutAnAgentIsToo() throws Exception {
+        rejection = ResponseCode.NO_PERMISSION;
+        assertEquals(
+                4_096, logOfBrokerThatKnows(RequestCode.GET_BROKER_RUNTIME_INFO).begin());
+    }
+
+    @Test
+    void aMissingPermissionDoesNotMeanThatLogsDiverge() {
+        rejection = ResponseCode.NO_PERMISSION;
+        ReplicaLog log = logOfBrokerThatKnows(RequestCode.GET_BROKER_RUNTIME_INFO);
+        assertThrows(ReplicaLog.RefusedException.class, () -> log.holds(0, new byte[1]));
+    }
+
     private ReplicaLog logOfBrokerThatKnows(int code) {
         RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
                 ReplicaLogTest.class.getClassLoader(),
@@ -48,7 +65,7 @@ class ReplicaLogTest {
     private RemotingCommand answer(int known, RemotingCommand request) {
         asked.add(request.getCode());
         if (request.getCode() != known) {
-            return RemotingCommand.createResponseCommand(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported");
+            return RemotingCommand.createResponseCommand(rejection, "rejected");
         }
         KVTable state = new KVTable();
         state.setTable(new HashMap<>(Map.of("brokerActive", "true", "commitLogMinOffset", "4096")));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
-import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
@@ -40,7 +39,6 @@ import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.FlushDiskType;
-import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
 import org.awaitility.core.ConditionFactory;
@@ -194,11 +192,7 @@ public final class StoreReplica implements AutoCloseable {
 
     /** Copies nothing more by itself. */
     void disconnect() throws Exception {
-        HAClient client = replication.getHAClient();
-        StoreInternals.copyThread(client).orElseThrow().awakeDuring(() -> {
-            client.shutdown();
-            return true;
-        });
+        replication.getHAClient().shutdown();
         // Or following the same master again would leave the connection as it is.
         roles = new StoreRoleSwitch(store, replication, broker);
     }

@@ -1,0 +1,141 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
+import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
+import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.store.Finding;
+import io.mqcontroller.agent.store.StoreCheck;
+import io.mqcontroller.agent.store.StoreRepair;
+import io.mqcontroller.proto.config.StoreFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+
+/** Reads the configuration, checks the store and starts the broker; or stops short of that for {@code -p} and {@code --check}. */
+final class BrokerLauncher {
+    private static final int START_CHECKS = 60;
+    private static final long START_CHECK_MS = 250;
+
+    private BrokerLauncher() {}
+
+    /** @throws IllegalArgumentException for a configuration or a store that needs a decision, a line for each reason */
+    static void run(BrokerArguments arguments) throws Exception {
+        RocketMqRelease release = RocketMqRelease.running();
+        if (arguments.print().isPresent()) {
+            BrokerSettings settings = BrokerSettings.read(arguments);
+            settings.notices().forEach(notice -> System.out.println("# " + notice));
+            settings.lines(arguments.print().get()).forEach(System.out::println);
+            return;
+        }
+        release.warning().ifPresent(BrokerLauncher::warn);
+        Optional<ProxyInProcess> proxy = arguments.proxy() ? Optional.of(ProxyInProcess.find()) : Optional.empty();
+        if (arguments.check()) {
+            say("RocketMQ " + release + " has everything that the agent needs");
+            if (arguments.file().isEmpty()) {
+                return;
+            }
+        }
+        BrokerSettings settings = BrokerSettings.read(arguments);
+        settings.notices().forEach(BrokerLauncher::say);
+        ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
+        StoreFiles store = StoreFiles.of(settings.properties());
+        try {
+            if (arguments.check()) {
+                repairableFaults(store).forEach(fault -> say("at the next start: " + fault.text()));
+                say("found nothing in " + arguments.file().get() + " or " + store.root() + " that prevents a start");
+                return;
+            }
+            checkAndRepair(store);
+        } catch (IOException | UncheckedIOException e) {
+            throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
+        }
+        start(new AgentBrokerController(settings, login), proxy, arguments.proxyFile());
+    }
+
+    /** RocketMQ names what keeps it from loading a store only in a log. */
+    private static void checkAndRepair(StoreFiles store) throws IOException, StartFailure {
+        if (StoreRepair.isInUse(store)) {
+            throw new StartFailure("another process has the store " + store.root() + " open");
+        }
+        List<Finding> faults = repairableFaults(store);
+        StoreRepair.repair(faults);
+        faults.forEach(fault -> say(fault.text()));
+    }
+
+    /** Changes nothing. */
+    private static List<Finding> repairableFaults(StoreFiles store) {
+        List<Finding> faults = StoreCheck.findings(store);
+        List<String> rejected = faults.stream()
+                .filter(fault -> fault.remedy() == Finding.Remedy.REFUSE)
+                .map(Finding::text)
+                .toList();
+        if (!rejected.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", rejected));
+        }
+        return faults;
+    }
+
+    private static void start(AgentBrokerController broker, Optional<ProxyInProcess> proxy, Optional<Path> proxyFile)
+            throws Exception {
+        if (!broker.initialize()) {
+            throw new StartFailure("the broker could not be initialized; store.log and broker.log below "
+                    + Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs") + " tell why");
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "mqbroker-shutdown"));
+        broker.start();
+        BrokerConfig config = broker.getBrokerConfig();
+        System.out.printf(
+                "The broker[%s, %s] with agent boot success. serializeType=%s%n",
+                config.getBrokerName(), broker.getBrokerAddr(), RemotingCommand.getSerializeTypeConfigInThisServer());
+        if (proxy.isPresent()) {
+            proxy.get()
+                    .start(
+                            proxyFile,
+                            Path.of(config.getRocketmqHome()),
+                            config.getBrokerClusterName(),
+                            config.getNamesrvAddr());
+        }
+        problemOfTheStart(broker).ifPresent(problem -> System.out.println("mqbroker: " + problem));
+    }
+
+    /** Waits until the broker has a role, or the agent says what keeps it from one, or a while has passed. */
+    private static Optional<String> problemOfTheStart(AgentBrokerController broker) throws InterruptedException {
+        for (int i = 0; i < START_CHECKS; i++) {
+            Optional<AgentStatus> settled = broker.agentStatus()
+                    .filter(now -> now.roleEpoch() > 0 || !now.problem().isEmpty());
+            if (settled.isPresent()) {
+                return settled.map(AgentStatus::problem).filter(problem -> !problem.isEmpty());
+            }
+            Thread.sleep(START_CHECK_MS);
+        }
+        return Optional.empty();
+    }
+
+    /** Returns when the store is closed: RocketMQ's client waits three more seconds for a thread that ends with the process anyway. */
+    private static void stop(AgentBrokerController broker) {
+        BrokerAgent.daemons("mqbroker-stop").newThread(broker::shutdown).start();
+        try {
+            broker.awaitClosed();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void say(String line) {
+        System.out.println("mqbroker: " + line);
+        new BrokerLog().info(line);
+    }
+
+    private static void warn(String line) {
+        System.out.println("mqbroker: warning: " + line);
+        new BrokerLog().warn("event=untested_release " + line, null);
+    }
+}

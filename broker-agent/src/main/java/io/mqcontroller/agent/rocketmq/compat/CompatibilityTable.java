@@ -1,0 +1,266 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import static io.mqcontroller.agent.rocketmq.compat.Requirement.ROCKETMQ;
+import static io.mqcontroller.agent.rocketmq.compat.Requirement.constant;
+import static io.mqcontroller.agent.rocketmq.compat.Requirement.leavesAgentCodesFree;
+import static io.mqcontroller.agent.rocketmq.compat.Requirement.mentions;
+
+import io.mqcontroller.agent.linkage.Linkage.Overridden;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
+import org.apache.rocketmq.store.logfile.DefaultMappedFile;
+
+/**
+ * Lists what the agent needs from RocketMQ. Ordinary calls need no row: {@link CompatibilityCheck} finds them in the agent's own
+ * class files. This class loads nothing of RocketMQ; the compiler copies the constants that it names.
+ */
+public final class CompatibilityTable {
+    /** The oldest supported release has no constant for this request. */
+    public static final int RECALL_MESSAGE = 370;
+
+    private static final String STORE = "store/DefaultMessageStore";
+    private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
+    private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
+    private static final String HA_CONNECTION = "store/ha/autoswitch/AutoSwitchHAConnection";
+    private static final String STORE_CONFIG = "store/config/MessageStoreConfig";
+    private static final String TIMER = "store/timer/TimerMessageStore";
+    private static final String BROKER = "broker/BrokerController";
+    private static final String POP_BUFFER = "broker/processor/PopBufferMergeService";
+    private static final String OFFSETS = "broker/offset/ConsumerOffsetManager";
+    private static final String METRICS_THREAD = "broker/transaction/TransactionMetricsFlushService";
+    private static final String SERVER = "remoting/netty/NettyRemotingServer";
+    private static final String REQUESTS = "remoting/protocol/RequestCode";
+    private static final String RESPONSES = "remoting/protocol/ResponseCode";
+    private static final String SYSTEM_RESPONSES = "remoting/protocol/RemotingSysResponseCode";
+    private static final String MESSAGE = "common/message/MessageDecoder";
+    private static final String FLAGS = "common/sysflag/MessageSysFlag";
+    private static final String NAMES = "common/MixAll";
+    private static final String CONCURRENT_MAP = "Ljava/util/concurrent/ConcurrentHashMap;";
+
+    /** Lists the private and protected members that {@link StoreInternals} reaches by reflection. */
+    enum Hidden {
+        HA_SERVICE_OF_STORE(STORE, "haService", type("store/ha/HAService")),
+        DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
+        DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
+        THREAD("common/ServiceThread", "thread", "Ljava/lang/Thread;"),
+        QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
+
+        CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),
+        EPOCH_FILE(HA_SERVICE, "epochCache", type("store/ha/autoswitch/EpochFileCache")),
+        CLIENT(HA_SERVICE, "haClient", type(HA_CLIENT)),
+        READ_BUFFER(HA_CLIENT, "byteBufferRead", "Ljava/nio/ByteBuffer;"),
+        READER(HA_CLIENT, "haReader", type("store/ha/io/AbstractHAReader")),
+        WRITER(HA_CLIENT, "haWriter", type("store/ha/io/HAWriter")),
+        RECEIVED_EPOCH(HA_CLIENT, "currentReceivedEpoch", "I"),
+        LAST_WRITE(HA_CLIENT, "lastWriteTimestamp", "J"),
+        FLOW_MONITOR(HA_CLIENT, "flowMonitor", type("store/ha/FlowMonitor")),
+        SELECTOR(HA_CLIENT, "selector", "Ljava/nio/channels/Selector;"),
+
+        TIMER_WRITE_TIME(TIMER, "currWriteTimeMs", "J"),
+        POPPED(POP_BUFFER, "buffer", CONCURRENT_MAP),
+        POPPED_OFFSETS(POP_BUFFER, "commitOffsets", CONCURRENT_MAP),
+        TRANSACTION_METRICS(
+                BROKER, "transactionMetricsFlushService", type(METRICS_THREAD), Trait.BUSY_TRANSACTION_METRICS),
+        TRANSACTION_OUTCOMES(
+                "broker/transaction/queue/TransactionalMessageServiceImpl",
+                "transactionalOpBatchService",
+                type("common/ServiceThread")),
+
+        REMOVE_OFFSETS(OFFSETS, "removeConsumerOffset", "(Ljava/lang/String;)V"),
+        PUT_TOPIC("broker/topic/TopicConfigManager", "putTopicConfig", operator("common/TopicConfig")),
+        PUT_GROUP(
+                "broker/subscription/SubscriptionGroupManager",
+                "putSubscriptionGroupConfig",
+                operator("remoting/protocol/subscription/SubscriptionGroupConfig")),
+
+        TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
+        TLS_MODE_HANDLER(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
+        TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode")),
+        REQUEST_HEADERS(
+                "remoting/protocol/RequestHeaderRegistry",
+                "requestHeaderMap",
+                "Ljava/util/Map;",
+                Trait.REJECTS_REQUESTS_WITHOUT_RESOURCE);
+
+        final String owner;
+        final String member;
+        final String descriptor;
+        private final Optional<Trait> onlyWith;
+
+        Hidden(String owner, String member, String descriptor) {
+            this(owner, member, descriptor, null);
+        }
+
+        Hidden(String owner, String member, String descriptor, Trait onlyWith) {
+            this.owner = owner;
+            this.member = member;
+            this.descriptor = descriptor;
+            this.onlyWith = Optional.ofNullable(onlyWith);
+        }
+
+        static List<Hidden> neededIn(RocketMqRelease release) {
+            return Arrays.stream(values())
+                    .filter(hidden -> hidden.onlyWith.map(release::has).orElse(true))
+                    .toList();
+        }
+
+        private static String type(String name) {
+            return "L" + ROCKETMQ + name + ";";
+        }
+
+        private static String operator(String name) {
+            return "(" + type(name) + ")" + type(name);
+        }
+    }
+
+    /** The methods that the agent overrides or implements, in RocketMQ and in the Netty that it ships. */
+    static final Set<Overridden> OVERRIDES = Stream.of(
+                    overrides(
+                            ROCKETMQ + BROKER,
+                            "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
+                            "registerProcessor getBrokerAddr handleRegisterBrokerResult start startServiceWithoutCondition",
+                            "shutdown shutdownBasicService"),
+                    overrides(
+                            ROCKETMQ + "broker/controller/ReplicasManager",
+                            "start shutdown sendHeartbeatToController changeBrokerRole changeToMaster changeToSlave",
+                            "isMasterState getMasterEpoch getMasterAddress getBrokerControllerId getSyncStateSet",
+                            "getAvailableControllerAddresses"),
+                    overrides(
+                            ROCKETMQ + HA_SERVICE,
+                            "init shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
+                            "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
+                            "removeConnection getConnectionList"),
+                    overrides(ROCKETMQ + HA_CLIENT, "init connectMaster changeCurrentState run wakeup waitForRunning"),
+                    overrides(ROCKETMQ + "store/ha/autoswitch/EpochFileCache", "appendEntry"),
+                    overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
+                    overrides(ROCKETMQ + STORE_CONFIG, "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently"),
+                    overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
+                    overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
+                    overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
+                    overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
+                    overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run"),
+                    overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
+                    overrides(ROCKETMQ + "remoting/InvokeCallback", "operationComplete operationSucceed operationFail"),
+                    overrides(ROCKETMQ + "remoting/CommandCustomHeader", "checkFields"),
+                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write"),
+                    overrides(
+                            "io/netty/handler/ssl/SslContext",
+                            "isClient cipherSuites applicationProtocolNegotiator newEngine sessionContext"))
+            .flatMap(overrides -> overrides)
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** The services that the write permit recognises by their stack frames must still make these calls themselves. */
+    static final List<Requirement> STACK_FRAMES = List.of(
+            mentions(TIMER, "the call of", "putMessage"),
+            mentions("broker/processor/PopReviveService", "the call of", "putMessageToSpecificQueue"),
+            mentions(
+                    "broker/transaction/TransactionalMessageCheckService",
+                    "the call of",
+                    "getTransactionalMessageService"));
+
+    static final List<Requirement> CODES = List.of(
+            leavesAgentCodesFree(REQUESTS),
+            constant(REQUESTS, "RECALL_MESSAGE", RECALL_MESSAGE).onlyWith(Trait.RECALLS_MESSAGES),
+            constant(REQUESTS, "SEND_MESSAGE", RequestCode.SEND_MESSAGE),
+            constant(REQUESTS, "SEND_MESSAGE_V2", RequestCode.SEND_MESSAGE_V2),
+            constant(REQUESTS, "SEND_BATCH_MESSAGE", RequestCode.SEND_BATCH_MESSAGE),
+            constant(REQUESTS, "CONSUMER_SEND_MSG_BACK", RequestCode.CONSUMER_SEND_MSG_BACK),
+            constant(REQUESTS, "END_TRANSACTION", RequestCode.END_TRANSACTION),
+            constant(REQUESTS, "SEND_REPLY_MESSAGE", RequestCode.SEND_REPLY_MESSAGE),
+            constant(REQUESTS, "SEND_REPLY_MESSAGE_V2", RequestCode.SEND_REPLY_MESSAGE_V2),
+            constant(REQUESTS, "PULL_MESSAGE", RequestCode.PULL_MESSAGE),
+            constant(REQUESTS, "LITE_PULL_MESSAGE", RequestCode.LITE_PULL_MESSAGE),
+            constant(REQUESTS, "POP_MESSAGE", RequestCode.POP_MESSAGE),
+            constant(REQUESTS, "ACK_MESSAGE", RequestCode.ACK_MESSAGE),
+            constant(REQUESTS, "BATCH_ACK_MESSAGE", RequestCode.BATCH_ACK_MESSAGE),
+            constant(REQUESTS, "CHANGE_MESSAGE_INVISIBLETIME", RequestCode.CHANGE_MESSAGE_INVISIBLETIME),
+            constant(REQUESTS, "NOTIFICATION", RequestCode.NOTIFICATION),
+            constant(REQUESTS, "QUERY_CONSUMER_OFFSET", RequestCode.QUERY_CONSUMER_OFFSET),
+            constant(REQUESTS, "UPDATE_CONSUMER_OFFSET", RequestCode.UPDATE_CONSUMER_OFFSET),
+            constant(REQUESTS, "SEARCH_OFFSET_BY_TIMESTAMP", RequestCode.SEARCH_OFFSET_BY_TIMESTAMP),
+            constant(REQUESTS, "GET_MAX_OFFSET", RequestCode.GET_MAX_OFFSET),
+            constant(REQUESTS, "GET_MIN_OFFSET", RequestCode.GET_MIN_OFFSET),
+            constant(REQUESTS, "LOCK_BATCH_MQ", RequestCode.LOCK_BATCH_MQ),
+            constant(REQUESTS, "UNLOCK_BATCH_MQ", RequestCode.UNLOCK_BATCH_MQ),
+            constant(REQUESTS, "GET_ALL_CONSUMER_OFFSET", RequestCode.GET_ALL_CONSUMER_OFFSET),
+            constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
+            constant(REQUESTS, "GET_BROKER_RUNTIME_INFO", RequestCode.GET_BROKER_RUNTIME_INFO),
+            constant(REQUESTS, "VIEW_MESSAGE_BY_ID", RequestCode.VIEW_MESSAGE_BY_ID),
+            constant(REQUESTS, "AUTH_LIST_USER", RequestCode.AUTH_LIST_USER),
+            constant(REQUESTS, "AUTH_LIST_ACL", RequestCode.AUTH_LIST_ACL),
+            constant(SYSTEM_RESPONSES, "SUCCESS", ResponseCode.SUCCESS),
+            constant(SYSTEM_RESPONSES, "SYSTEM_ERROR", ResponseCode.SYSTEM_ERROR),
+            constant(SYSTEM_RESPONSES, "SYSTEM_BUSY", ResponseCode.SYSTEM_BUSY),
+            constant(SYSTEM_RESPONSES, "REQUEST_CODE_NOT_SUPPORTED", ResponseCode.REQUEST_CODE_NOT_SUPPORTED),
+            constant(RESPONSES, "NO_PERMISSION", ResponseCode.NO_PERMISSION),
+            constant(RESPONSES, "SERVICE_NOT_AVAILABLE", ResponseCode.SERVICE_NOT_AVAILABLE),
+            constant(RESPONSES, "SLAVE_NOT_AVAILABLE", ResponseCode.SLAVE_NOT_AVAILABLE),
+            constant(RESPONSES, "FLUSH_DISK_TIMEOUT", ResponseCode.FLUSH_DISK_TIMEOUT),
+            constant(RESPONSES, "FLUSH_SLAVE_TIMEOUT", ResponseCode.FLUSH_SLAVE_TIMEOUT));
+
+    /** The layouts of a message, a queue entry and the replication handshake, and the files of a store. */
+    static final List<Requirement> LAYOUTS = List.of(
+            constant(MESSAGE, "MESSAGE_MAGIC_CODE_POSITION", MessageDecoder.MESSAGE_MAGIC_CODE_POSITION),
+            constant(MESSAGE, "MESSAGE_PHYSIC_OFFSET_POSITION", MessageDecoder.MESSAGE_PHYSIC_OFFSET_POSITION),
+            constant(MESSAGE, "MESSAGE_MAGIC_CODE", MessageDecoder.MESSAGE_MAGIC_CODE),
+            constant(MESSAGE, "MESSAGE_MAGIC_CODE_V2", MessageDecoder.MESSAGE_MAGIC_CODE_V2),
+            constant(MESSAGE, "BLANK_MAGIC_CODE", MessageDecoder.BLANK_MAGIC_CODE),
+            constant(FLAGS, "TRANSACTION_NOT_TYPE", MessageSysFlag.TRANSACTION_NOT_TYPE),
+            constant(FLAGS, "TRANSACTION_COMMIT_TYPE", MessageSysFlag.TRANSACTION_COMMIT_TYPE),
+            constant("store/ConsumeQueue", "CQ_STORE_UNIT_SIZE", ConsumeQueue.CQ_STORE_UNIT_SIZE),
+            constant("store/ConsumeQueue", "MSG_TAG_OFFSET_INDEX", ConsumeQueue.MSG_TAG_OFFSET_INDEX),
+            constant(HA_CONNECTION, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE),
+            constant(HA_CONNECTION, "EPOCH_ENTRY_SIZE", AutoSwitchHAConnection.EPOCH_ENTRY_SIZE),
+            constant("store/logfile/DefaultMappedFile", "OS_PAGE_SIZE", DefaultMappedFile.OS_PAGE_SIZE),
+            mentions(STORE_CONFIG, "the file", "commitlog", "epochFileCheckpoint", "brokerIdentity"),
+            mentions(
+                    "store/config/StorePathConfigHelper",
+                    "the file",
+                    "consumequeue",
+                    "checkpoint",
+                    "lock",
+                    "delayOffset.json"),
+            mentions(
+                    "broker/BrokerPathConfigHelper",
+                    "the file",
+                    "topics.json topicQueueMapping.json subscriptionGroup.json consumerOffset.json lmqConsumerOffset.json timercheck"
+                            .split(" ")));
+
+    /** Configuration keys, and other names that the agent compares or sends. */
+    static final List<Requirement> KEYS_AND_NAMES = List.of(
+            mentions("common/BrokerConfig", "the key", "popConsumerKVServiceEnable")
+                    .onlyWith(Trait.POP_PROGRESS_IN_ROCKSDB),
+            mentions(STORE_CONFIG, "the key", "timerRocksDBEnable", "transRocksDBEnable")
+                    .onlyWith(Trait.TIMERS_AND_TRANSACTIONS_IN_ROCKSDB),
+            mentions("broker/processor/AdminBrokerProcessor", "the runtime value", "brokerActive"),
+            mentions(STORE, "the runtime value", "commitLogMinOffset"),
+            constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
+            constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
+            constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),
+            constant(OFFSETS, "TOPIC_GROUP_SEPARATOR", ConsumerOffsetManager.TOPIC_GROUP_SEPARATOR),
+            constant(SERVER, "TLS_HANDLER_NAME", NettyRemotingServer.TLS_HANDLER_NAME),
+            constant(
+                    "remoting/protocol/RemotingCommand", "REMOTING_VERSION_KEY", RemotingCommand.REMOTING_VERSION_KEY));
+
+    private CompatibilityTable() {}
+
+    /** @param methods their names, separated by spaces */
+    private static Stream<Overridden> overrides(String type, String... methods) {
+        return Arrays.stream(String.join(" ", methods).split(" ")).map(method -> new Overridden(type, method));
+    }
+}

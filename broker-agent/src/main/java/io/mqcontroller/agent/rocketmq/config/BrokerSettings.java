@@ -1,0 +1,185 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.agent.runtime.VirtualIpSetup;
+import io.mqcontroller.proto.config.BrokerConf;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.rocketmq.auth.config.AuthConfig;
+import org.apache.rocketmq.broker.BrokerPathConfigHelper;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MQVersion;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.annotation.ImportantField;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.store.config.BrokerRole;
+
+/**
+ * Holds the configuration of a broker with the agent, as RocketMQ's objects and as keys.
+ *
+ * @param properties the keys of the file
+ * @param notices what counts differently from how it is written, a line each
+ */
+public record BrokerSettings(
+        BrokerConfig broker,
+        NettyServerConfig server,
+        NettyClientConfig client,
+        AgentStoreConfig store,
+        AuthConfig auth,
+        Properties properties,
+        List<String> notices) {
+    private static final int DEFAULT_PORT = 10_911;
+    /** RocketMQ's is 5 s, and so long a slave that has nothing to copy stays out of the SyncStateSet after a switch. */
+    private static final int HA_HEARTBEAT_MS = 1_000;
+
+    /** Keys of RocketMQ whose values hold a password or a secret. */
+    private static final Set<String> SECRET_KEYS =
+            Set.of("innerClientAuthenticationCredentials", "initAuthenticationUser", "socksProxyConfig");
+
+    /**
+     * Reads the file, and sets the system properties that RocketMQ's own launcher would.
+     *
+     * @throws IllegalArgumentException with all errors in the configuration, a line each
+     */
+    public static BrokerSettings read(BrokerArguments arguments) {
+        System.setProperty(RemotingCommand.REMOTING_VERSION_KEY, Integer.toString(MQVersion.CURRENT_VERSION));
+        Path file = arguments.file().orElseThrow();
+        BrokerConfig broker = new BrokerConfig();
+        NettyServerConfig server = new NettyServerConfig();
+        NettyClientConfig client = new NettyClientConfig();
+        AgentStoreConfig store = new AgentStoreConfig();
+        AuthConfig auth = new AuthConfig();
+        List<Object> parts = List.of(broker, server, client, store, auth);
+        BrokerConf conf = BrokerConf.read(file, keys(parts));
+        Properties properties = conf.properties();
+        useNameServers(properties, arguments.nameServers());
+        server.setListenPort(DEFAULT_PORT);
+        store.setHaListenPort(0);
+        store.setHaSendHeartbeatInterval(HA_HEARTBEAT_MS);
+        List<String> notices = new ArrayList<>(conf.notices());
+        notices.addAll(TypedValues.settle(properties, parts));
+        notices.addAll(VirtualIpSetup.replaceGuess(properties, broker.getBrokerIP1()));
+        for (Object part : parts) {
+            MixAll.properties2Object(properties, part);
+        }
+        BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
+        store.overruled().ifPresent(notices::add);
+        notices.addAll(UncopiedProgress.warnings(parts));
+        BrokerSettings settings =
+                new BrokerSettings(broker, server, client, store, auth, properties, List.copyOf(notices));
+        settings.check();
+        settings.complete();
+        return settings;
+    }
+
+    /** The keys that have a meaning: RocketMQ looks for a value for each setter. */
+    private static Set<String> keys(List<Object> parts) {
+        Set<String> keys = new TreeSet<>(AgentConfig.OWN_KEYS);
+        for (Object part : parts) {
+            for (Method method : part.getClass().getMethods()) {
+                if (method.getName().matches("set.+")) {
+                    keys.add(method.getName().substring(3, 4).toLowerCase(Locale.ROOT)
+                            + method.getName().substring(4));
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** @param given on the command line, which wins over the file; empty: none */
+    private static void useNameServers(Properties properties, String given) {
+        if (!given.isEmpty()) {
+            properties.setProperty("namesrvAddr", given);
+        }
+        // Tools that find name servers by a domain read these from the system properties.
+        System.setProperty(
+                "rocketmq.namesrv.domain", properties.getProperty("rmqAddressServerDomain", "jmenv.tbsite.net"));
+        System.setProperty(
+                "rocketmq.namesrv.domain.subgroup", properties.getProperty("rmqAddressServerSubGroup", "nsaddr"));
+    }
+
+    private void check() {
+        List<String> errors = new ArrayList<>();
+        if (!broker.isEnableControllerMode()) {
+            errors.add(
+                    "enableControllerMode is not true: a broker without controllers needs no agent; start RocketMQ's own"
+                            + " mqbroker");
+        }
+        if (store.isEnableDLegerCommitLog() || store.isDuplicationEnable()) {
+            errors.add("enableControllerMode goes with neither enableDLegerCommitLog nor duplicationEnable");
+        }
+        if (broker.getRocketmqHome() == null) {
+            errors.add("ROCKETMQ_HOME is not set");
+        }
+        errors.addAll(AgentConfig.mistakes(properties));
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
+        }
+    }
+
+    private void complete() {
+        if (store.getHaListenPort() <= 0) {
+            store.setHaListenPort(server.getListenPort() + 1);
+        }
+        broker.setInBrokerContainer(false);
+        // Set whatever the file says: no client is to find a master here before this broker is one.
+        broker.setBrokerId(-1);
+        store.setBrokerRole(BrokerRole.SLAVE);
+        System.setProperty(
+                "brokerLogDir", broker.isIsolateLogEnable() ? broker.getBrokerName() + "_" + broker.getBrokerId() : "");
+        auth.setConfigName(broker.getBrokerName());
+        auth.setClusterName(broker.getBrokerClusterName());
+        auth.setAuthConfigPath(Path.of(store.getStorePathRootDir(), "config").toString());
+    }
+
+    /** Formats the effective values as lines of a file; secrets are left out. */
+    public List<String> lines(BrokerArguments.Print which) {
+        SortedMap<String, String> values = new TreeMap<>();
+        List<Object> parts = List.of(broker, server, client, store, auth);
+        Set<String> keys = keys(parts);
+        for (Object part : parts) {
+            // The values of all fields, some of which no key sets.
+            Properties all = MixAll.object2Properties(part);
+            all.stringPropertyNames().stream()
+                    .filter(keys::contains)
+                    .filter(key -> which == BrokerArguments.Print.ALL || isImportant(part.getClass(), key))
+                    .forEach(key -> values.put(key, all.getProperty(key)));
+        }
+        AgentConfig.effective(properties).forEach((key, value) -> {
+            if (which == BrokerArguments.Print.ALL || values.containsKey(key)) {
+                values.put(key, value);
+            }
+        });
+        values.computeIfPresent("haSendHeartbeatInterval", BrokerConf::asChosen);
+        values.replace(
+                "enableBuildConsumeQueueConcurrently", Boolean.toString(store.isEnableBuildConsumeQueueConcurrently()));
+        return values.entrySet().stream()
+                .map(entry -> SECRET_KEYS.contains(entry.getKey())
+                                && !entry.getValue().matches("|\\{}")
+                        ? "# " + entry.getKey() + "=(not shown)"
+                        : BrokerConf.line(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    private static boolean isImportant(Class<?> type, String key) {
+        for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
+            for (Field field : declaring.getDeclaredFields()) {
+                if (field.getName().equals(key)) {
+                    return field.isAnnotationPresent(ImportantField.class);
+                }
+            }
+        }
+        return false;
+    }
+}

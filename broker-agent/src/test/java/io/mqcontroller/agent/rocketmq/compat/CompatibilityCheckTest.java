@@ -1,0 +1,149 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
+import static org.objectweb.asm.Opcodes.ACC_FINAL;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+
+import io.mqcontroller.agent.linkage.ClassFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the table against the release that the agent is compiled with, and against changes of it. */
+class CompatibilityCheckTest {
+    private static final RocketMqRelease RELEASE = RocketMqRelease.OLDEST_SUPPORTED;
+    private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
+
+    /** Also fails for an override that is not in the table. */
+    @Test
+    void theUnchangedReleaseResolves() {
+        assertEquals(RELEASE, RocketMqRelease.running());
+        assertEquals(List.of(), CompatibilityCheck.problems(new DoctoredRelease(), RELEASE));
+    }
+
+    static Stream<Arguments> changes() {
+        return Stream.of(
+                arguments(
+                        "field long AutoSwitchHAClient.lastWriteTimestamp is missing",
+                        new DoctoredRelease().without("store/ha/autoswitch/AutoSwitchHAClient", "lastWriteTimestamp")),
+                arguments(
+                        "field long TimerMessageStore.currWriteTimeMs is missing",
+                        new DoctoredRelease()
+                                .without("store/timer/TimerMessageStore", "currWriteTimeMs")
+                                .with("store/timer/TimerMessageStore", ACC_PRIVATE, "currWriteTimeMs", "I", null)),
+                arguments(
+                        "method void DefaultMessageStore.truncateDirtyFiles(long) is not accessible",
+                        new DoctoredRelease()
+                                .withAccess("store/DefaultMessageStore", "truncateDirtyFiles", ACC_PRIVATE)),
+                arguments(
+                        "method void TimerMessageStore.syncLastReadTimeMs() is missing",
+                        new DoctoredRelease().without("store/timer/TimerMessageStore", "syncLastReadTimeMs")),
+                arguments(
+                        "method void TimerMessageStore.syncLastReadTimeMs() is static",
+                        new DoctoredRelease()
+                                .withAccess(
+                                        "store/timer/TimerMessageStore",
+                                        "syncLastReadTimeMs",
+                                        ACC_PUBLIC | ACC_STATIC)),
+                arguments(
+                        "method void TopicConfigManager.deleteTopicConfig(String) is missing",
+                        new DoctoredRelease().without("broker/topic/TopicConfigManager", "deleteTopicConfig")),
+                arguments(
+                        "method void AutoSwitchHAService.notifySyncStateSetChanged(Set) is missing, so its override in"
+                                + " ConfirmedHaService would never be called",
+                        new DoctoredRelease().without(HA_SERVICE, "notifySyncStateSetChanged")),
+                arguments(
+                        "method void InvokeCallback.operationFail(Throwable) is missing, so its override in ForwardedRequest",
+                        new DoctoredRelease().without("remoting/InvokeCallback", "operationFail")),
+                arguments(
+                        "method long AutoSwitchHAService.truncateInvalidMsg() is final",
+                        new DoctoredRelease().withAccess(HA_SERVICE, "truncateInvalidMsg", ACC_PUBLIC | ACC_FINAL)),
+                arguments(
+                        "method void AutoSwitchHAService.removeExpiredTails() would be overridden by accident",
+                        new DoctoredRelease().with(HA_SERVICE, ACC_PUBLIC, "removeExpiredTails", "()V", null)),
+                arguments(
+                        "method void PutMessageHook.afterPut() is abstract, and PermitHook lacks it",
+                        new DoctoredRelease()
+                                .with("store/hook/PutMessageHook", ACC_PUBLIC | ACC_ABSTRACT, "afterPut", "()V", null)),
+                arguments(
+                        "class org.apache.rocketmq.broker.processor.PopReviveService is missing",
+                        new DoctoredRelease().withoutClass("broker/processor/PopReviveService")),
+                arguments(
+                        "the call of putMessageToSpecificQueue is missing in PopReviveService",
+                        new DoctoredRelease().withoutCode("broker/processor/PopReviveService")),
+                arguments(
+                        "constant ConsumeQueue.CQ_STORE_UNIT_SIZE is 28, not 20",
+                        new DoctoredRelease()
+                                .without("store/ConsumeQueue", "CQ_STORE_UNIT_SIZE")
+                                .with("store/ConsumeQueue", ACC_STATIC, "CQ_STORE_UNIT_SIZE", "I", 28)),
+                arguments(
+                        "request code 19050 of the agents is taken by NEW_REQUEST",
+                        new DoctoredRelease()
+                                .with("remoting/protocol/RequestCode", ACC_STATIC, "NEW_REQUEST", "I", 19_050)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("changes")
+    void aChangeIsNamed(String expected, DoctoredRelease release) {
+        List<String> problems = CompatibilityCheck.problems(release, RELEASE);
+        assertTrue(problems.stream().anyMatch(problem -> problem.startsWith(expected)), problems::toString);
+    }
+
+    @Test
+    void aMemberIsRequiredOnlyOfReleasesThatNeedItsWorkaround() {
+        DoctoredRelease release =
+                new DoctoredRelease().without("remoting/protocol/RequestHeaderRegistry", "requestHeaderMap");
+        String missing = "field Map RequestHeaderRegistry.requestHeaderMap is missing";
+
+        assertEquals(List.of(), CompatibilityCheck.problems(release, RELEASE));
+        assertTrue(CompatibilityCheck.problems(release, new RocketMqRelease(5, 5, 1))
+                .contains(missing));
+    }
+
+    /** The compiler copies a constant and leaves no reference in the class file, so only the sources show its use. */
+    @Test
+    void everyConstantOfRocketMqThatTheAgentUsesHasARow() throws IOException {
+        Path binding = Path.of("src/main/java/io/mqcontroller/agent/rocketmq");
+        Set<String> used = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(binding)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                used.addAll(constantsIn(Files.readString(file)));
+            }
+        }
+        assertTrue(used.contains("SEND_MESSAGE"), used::toString);
+        String table = Files.readString(binding.resolve("compat/CompatibilityTable.java"));
+        used.removeIf(name -> table.contains('"' + name + '"'));
+        assertEquals(Set.of(), used);
+    }
+
+    private static List<String> constantsIn(String source) {
+        ClassFiles files = new ClassFiles(CompatibilityCheckTest.class.getClassLoader());
+        Set<String> words = new TreeSet<>(Pattern.compile("\\b[A-Z][A-Z_0-9]+\\b")
+                .matcher(source)
+                .results()
+                .map(MatchResult::group)
+                .toList());
+        return Pattern.compile("import (?:static )?(org\\.apache\\.rocketmq[.a-z]*\\.[A-Z]\\w*)")
+                .matcher(source)
+                .results()
+                .flatMap(type -> files.declaredMembers(type.group(1).replace('.', '/')).stream())
+                .filter(member -> member.constant().isPresent() && words.contains(member.name()))
+                .map(member -> member.name())
+                .toList();
+    }
+}

@@ -35,15 +35,16 @@
     <!-- Fixed, so that the same sources give the same bytes. -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <!-- The native library of 11.8 needs the libstdc++ of GCC 6 (GLIBCXX_3.4.22), which RHEL 7 and CentOS 7 do not have. -->
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <jackson.version>2.21.8</jackson.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <logback.version>1.6.8</logback.version>
+    <jackson.version>2.23.0</jackson.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jazzer.hooks>false</jazzer.hooks>
     <junit.version>6.1.3</junit.version>

@@ -263,6 +263,27 @@ class LauncherIT {
                         .toList());
     }
 
+    /** Without a conf directory the broker has the logging configuration that RocketMQ ships. */
+    @Test
+    void theBrokerPrintsOnlyKeysAndComments() {
+        Path file = Folders.writeProperties(
+                folder.resolve("broker.conf"),
+                Map.of("enableControllerMode", "true", "controllerAddr", "127.0.0.1:" + Ports.free()));
+        ManagedProcess process = ManagedProcess.start(
+                "print",
+                folder,
+                List.of(Checkout.root().resolve("bin/mqbroker").toString(), "-c", file.toString(), "-p"),
+                Map.of("JAVA_OPTS", "-Xms64m -Xmx128m -XX:TieredStopAtLevel=1 -Duser.home=" + folder));
+
+        assertEquals(0, process.awaitExit(60), () -> process.tail(20));
+        assertTrue(process.lines().contains("enableControllerMode=true"), () -> process.tail(20));
+        assertEquals(
+                List.of(),
+                process.lines().stream()
+                        .filter(line -> !line.matches("(# |\\w+=).*"))
+                        .toList());
+    }
+
     private void assertRefused(String launcher, String variable, String value, String... parts) {
         ManagedProcess process = ManagedProcess.start(
                 "refused-" + System.nanoTime(),

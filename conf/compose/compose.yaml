@@ -47,13 +47,13 @@ services:
     volumes: ["controller-2:/var/lib/mqcontroller"]
 
   namesrv:
-    image: apache/rocketmq:${ROCKETMQ_VERSION:-5.5.0}
+    image: apache/rocketmq:${ROCKETMQ_VERSION:-5.5.1}
     restart: on-failure
     command: sh mqnamesrv
     ports: ["127.0.0.1:9876:9876"]
     environment:
       JAVA_OPT_EXT: -Xms256m -Xmx256m -Xmn128m
-    volumes: ["rocketmq:/home/rocketmq/rocketmq-${ROCKETMQ_VERSION:-5.5.0}"]
+    volumes: ["rocketmq:/home/rocketmq/rocketmq-${ROCKETMQ_VERSION:-5.5.1}"]
 
   broker-1:
     <<: *broker
@@ -99,4 +99,4 @@ volumes:
   broker-2:
   rocketmq:
     # A volume is filled once, so each release has its own.
-    name: mqcontroller-rocketmq-${ROCKETMQ_VERSION:-5.5.0}
+    name: mqcontroller-rocketmq-${ROCKETMQ_VERSION:-5.5.1}

@@ -14,8 +14,8 @@
   <properties>
     <!-- OURS, APACHE_DLEDGER or APACHE_JRAFT: whose controllers the scenarios run against. -->
     <it.controller>OURS</it.controller>
-    <!-- Release of the brokers and name servers, where a test does not name one: 5.3.0, 5.3.3, 5.4.0 or 5.5.0. -->
-    <it.release>5.5.0</it.release>
+    <!-- Release of the brokers and name servers, where a test does not name one: 5.3.0, 5.3.3, 5.4.0, 5.5.0 or 5.5.1. -->
+    <it.release>5.5.1</it.release>
     <!-- True: leave out the tests that need root and network namespaces. -->
     <it.skipNetwork>false</it.skipNetwork>
     <!-- True: leave out the tests that need strace and the permission to trace processes. -->

@@ -43,8 +43,8 @@ public final class QuickStart {
 
     private boolean run() throws InterruptedException {
         timeline.say(
-                "starting 3 controllers, a name server and 2 Apache RocketMQ 5.5.0 brokers%s",
-                agents ? " with our agent" : "");
+                "starting 3 controllers, a name server and 2 Apache RocketMQ %s brokers%s",
+                Checkout.NEWEST_RELEASE, agents ? " with our agent" : "");
         try (TestCluster cluster = TestCluster.of("quickstart")
                 .kind(ControllerKind.OURS)
                 .agents(agents ? 2 : 0)
@@ -141,7 +141,7 @@ public final class QuickStart {
         ControllerNode node = cluster.controllers()
                 .leader()
                 .orElse(cluster.controllers().nodes().get(0));
-        String admin = "ROCKETMQ_HOME=" + cluster.folder() + " java -cp '" + Checkout.rocketMq("5.5.0")
+        String admin = "ROCKETMQ_HOME=" + cluster.folder() + " java -cp '" + Checkout.rocketMq(Checkout.NEWEST_RELEASE)
                 + "' org.apache.rocketmq.tools.command.MQAdminStartup";
         timeline.line("");
         timeline.line("Everything goes on until Ctrl-C. Files and logs: %s", cluster.folder());

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.client;
 
 import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.io.IOException;
@@ -81,7 +82,8 @@ final class ClientErrands {
         process = ManagedProcess.start(
                 "errands",
                 home,
-                ApacheCommand.driver("5.5.0", home, "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1", "errands"),
+                ApacheCommand.driver(
+                        Checkout.NEWEST_RELEASE, home, "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1", "errands"),
                 Map.of());
     }
 }

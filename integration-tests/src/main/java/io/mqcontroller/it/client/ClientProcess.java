@@ -1,6 +1,7 @@
 package io.mqcontroller.it.client;
 
 import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +17,10 @@ public final class ClientProcess implements AutoCloseable {
 
     private ClientProcess(String name, Path folder, String... arguments) {
         List<String> command = ApacheCommand.driver(
-                "5.5.0", folder.resolve("home-" + name), "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1", arguments);
+                Checkout.NEWEST_RELEASE,
+                folder.resolve("home-" + name),
+                "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                arguments);
         process = ManagedProcess.start(name, folder, command, Map.of());
     }
 

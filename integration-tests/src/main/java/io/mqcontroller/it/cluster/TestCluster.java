@@ -7,6 +7,7 @@ import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Placement;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public final class TestCluster implements AutoCloseable {
         private String group = GROUP;
         private ControllerKind kind = ControllerKind.underTest();
         private int controllers = 3;
-        private String version = System.getProperty("it.release", "5.5.0");
+        private String version = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
         private int brokers = 2;
         private int agents = 0;
         private Placement placement = Placement.LOCAL;

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.controller;
 
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Placement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ public final class ControllerCluster implements AutoCloseable {
     private final Placement placement;
     private final Path folder;
     private String jvmOptions;
-    private String apacheVersion = "5.5.0";
+    private String apacheVersion = Checkout.NEWEST_RELEASE;
 
     /** Of the next node that joins: the id of one that was removed is never taken again. */
     private int nextNumber;

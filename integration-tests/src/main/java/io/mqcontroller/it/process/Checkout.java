@@ -5,6 +5,9 @@ import java.nio.file.Path;
 
 /** Where the things a test starts lie in the checkout. */
 public final class Checkout {
+    /** The release of RocketMQ that tests use unless they name another. */
+    public static final String NEWEST_RELEASE = "5.5.1";
+
     private Checkout() {}
 
     /** Top folder of the checkout: system property {@code it.root}, else the nearest parent with both bin and pom.xml. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.campaign;
 
+import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param allAck all of the SyncStateSet have a message before it is acknowledged
  * @param outOfSyncMs how long a slave may be behind and stay in the SyncStateSet
- * @param tiered old messages are moved to another store; RocketMQ 5.5.0 only
+ * @param tiered old messages are moved to another store; the newest release only
  * @param wasPair its first two brokers come as a plain master and slave, of which the slave lacks the last messages
  * @param slaveFirst of such a pair the slave is started some seconds before the master
  * @param quickHeartbeats replicas tell each other every 20 ms how far they are: a slave whose connection ended is
@@ -27,7 +28,7 @@ record GroupPlan(
         boolean slaveFirst,
         boolean quickHeartbeats,
         boolean syncFlush) {
-    static final String NEWEST = "5.5.0";
+    static final String NEWEST = Checkout.NEWEST_RELEASE;
 
     private static final String OLDER = "5.3.3";
     private static final int USUAL_OUT_OF_SYNC_MS = 15_000;

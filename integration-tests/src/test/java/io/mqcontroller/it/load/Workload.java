@@ -7,6 +7,7 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
 import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -91,8 +92,11 @@ public final class Workload implements AutoCloseable {
 
     private String whatClientsSee() {
         List<String> lines = producer.lines();
-        String route =
-                new AdminTool("5.5.0", cluster.folder(), cluster.nameServer().address()).run("topicRoute", "-t", topic);
+        String route = new AdminTool(
+                        Checkout.NEWEST_RELEASE,
+                        cluster.folder(),
+                        cluster.nameServer().address())
+                .run("topicRoute", "-t", topic);
         return "the producer's last words: " + lines.subList(Math.max(0, lines.size() - 5), lines.size())
                 + "\nthe name server's route: " + route + "\n";
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.controller.ControllerKind;
+import io.mqcontroller.it.process.Checkout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,8 @@ class AdminToolIT {
             "controllerDLegerGroup", "controllerDLegerSelfId", "enableElectUncleanMaster", "notifyBrokerRoleChanged");
 
     static List<String> releases() {
-        String chosen = System.getProperty("it.mqadmin", "5.5.0");
-        return chosen.equals("all") ? List.of("5.3.3", "5.5.0") : List.of(chosen);
+        String chosen = System.getProperty("it.mqadmin", Checkout.NEWEST_RELEASE);
+        return chosen.equals("all") ? List.of("5.3.3", Checkout.NEWEST_RELEASE) : List.of(chosen);
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.DirectLoad;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -54,8 +55,11 @@ class AgentFailoverIT extends ClusterScenario {
     /** The broker has no certificate until then, as RocketMQ's own has without any settings. */
     @Test
     void aClientThatSpeaksTlsIsServed() {
-        AdminTool admin =
-                new AdminTool("5.5.0", cluster.folder(), cluster.nameServer().address()).withTls();
+        AdminTool admin = new AdminTool(
+                        Checkout.NEWEST_RELEASE,
+                        cluster.folder(),
+                        cluster.nameServer().address())
+                .withTls();
         String address = cluster.master().address();
         cluster.await(
                 "an answer over TLS",

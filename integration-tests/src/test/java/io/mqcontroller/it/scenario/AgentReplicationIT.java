@@ -10,6 +10,7 @@ import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -107,7 +108,9 @@ class AgentReplicationIT extends ClusterScenario {
     /** As an operator does while the broker runs. */
     private void setMinInSyncReplicas(Broker broker, int count) {
         String answer = new AdminTool(
-                        "5.5.0", cluster.folder(), cluster.nameServer().address())
+                        Checkout.NEWEST_RELEASE,
+                        cluster.folder(),
+                        cluster.nameServer().address())
                 .run(
                         "updateBrokerConfig",
                         "-b",

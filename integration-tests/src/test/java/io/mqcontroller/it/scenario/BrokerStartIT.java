@@ -8,6 +8,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Host;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -85,7 +86,7 @@ class BrokerStartIT {
 
     private Broker lone() throws IOException {
         Broker broker = new Broker(
-                "5.5.0",
+                Checkout.NEWEST_RELEASE,
                 Host.LOCAL,
                 "lone",
                 Files.createTempDirectory(folder, "lone"),

@@ -10,6 +10,7 @@ import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Ports;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "it.columns", matches = ".+", disabledReason = "takes some minutes")
 class CompatibilityTableIT {
     private static final String OLD = "4.9.7";
-    private static final String NEW = "5.5.0";
+    private static final String NEW = Checkout.NEWEST_RELEASE;
 
     /** What is there beside the brokers. */
     enum Column {

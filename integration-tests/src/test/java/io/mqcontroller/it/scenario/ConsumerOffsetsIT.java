@@ -8,6 +8,7 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.operator.AdminSession;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsumerOffsetsIT extends ClusterScenario {
-    private static final String VERSION = System.getProperty("it.rocketmq", "5.5.0");
+    private static final String VERSION = System.getProperty("it.rocketmq", Checkout.NEWEST_RELEASE);
     private static final String TOPIC = "read";
     private static final String PROVIDERS = "org.apache.rocketmq.auth.";
     private static final String READERS = "readers";

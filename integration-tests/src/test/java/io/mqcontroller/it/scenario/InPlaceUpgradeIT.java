@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.load.Traffic;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,7 +19,7 @@ class InPlaceUpgradeIT extends UpgradeScenario {
     private Traffic traffic;
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.9.7", "5.5.0"})
+    @ValueSource(strings = {"4.9.7", Checkout.NEWEST_RELEASE})
     void aPairGetsControllersAndGivesThemUp(String release) {
         Broker oldMaster = plain(release, "master", 0, "ASYNC_MASTER");
         Broker oldSlave = plain(release, "slave", 1, "SLAVE");

@@ -94,7 +94,7 @@ class LauncherIT {
     void theBrokerOfTheArchiveRefusesAWrongConfigurationWithAllMistakes() throws IOException {
         Path launcher = unpackArchive().resolve("bin/mqbroker");
         Path rocketMq = Files.createDirectory(folder.resolve("rocketmq"));
-        Path jars = Files.createSymbolicLink(rocketMq.resolve("lib"), Checkout.rocketMqJars("5.5.0"));
+        Path jars = Files.createSymbolicLink(rocketMq.resolve("lib"), Checkout.rocketMqJars(Checkout.NEWEST_RELEASE));
         Path file = Files.writeString(
                 folder.resolve("wrong.conf"), "controllerAddr=here\nmasterLeaseMillis=2s\nmasterLeaseMode=always\n");
 
@@ -252,7 +252,7 @@ class LauncherIT {
                 "print",
                 folder,
                 List.of(Checkout.root().resolve("bin/mqbroker").toString(), "-c", file.toString(), "-p"),
-                ApacheCommand.launcherEnvironment("5.5.0", folder, "-Xms64m -Xmx128m"));
+                ApacheCommand.launcherEnvironment(Checkout.NEWEST_RELEASE, folder, "-Xms64m -Xmx128m"));
 
         assertEquals(0, process.awaitExit(60), () -> process.tail(20));
         assertEquals(

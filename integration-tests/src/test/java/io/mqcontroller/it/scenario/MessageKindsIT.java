@@ -7,6 +7,7 @@ import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,14 +35,14 @@ class MessageKindsIT extends ClusterScenario {
         String topic = "by-" + mode;
         String nameServer = cluster.nameServer().address();
         if (mode.equals("static")) {
-            String said = new AdminTool("5.5.0", cluster.folder(), nameServer)
+            String said = new AdminTool(Checkout.NEWEST_RELEASE, cluster.folder(), nameServer)
                     .run("updateStaticTopic", "-t", topic, "-qn", "8", "-b", TestCluster.GROUP);
             assertTrue(said.contains("The new mapping data is written"), said);
         } else {
             createTopic(topic);
         }
         if (mode.equals("pop")) {
-            AdminTool admin = new AdminTool("5.5.0", cluster.folder(), nameServer);
+            AdminTool admin = new AdminTool(Checkout.NEWEST_RELEASE, cluster.folder(), nameServer);
             cluster.brokers()
                     .forEach(broker -> admin.run(
                             "setConsumeMode",

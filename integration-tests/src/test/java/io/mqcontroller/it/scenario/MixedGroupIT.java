@@ -8,6 +8,7 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.process.Checkout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -28,7 +29,7 @@ class MixedGroupIT {
     @Test
     @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
     void aGroupMovesToTheAgentAndBackBrokerByBrokerWithoutLosingAnything() {
-        try (TestCluster cluster = mixed("5.5.0", 0);
+        try (TestCluster cluster = mixed(Checkout.NEWEST_RELEASE, 0);
                 Workload workload = Workload.start(cluster)) {
             GroupView before = cluster.awaitAllInSync();
             for (BrokerKind kind : new BrokerKind[] {BrokerKind.WITH_AGENT, BrokerKind.UNMODIFIED}) {

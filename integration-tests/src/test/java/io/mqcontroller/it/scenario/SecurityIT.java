@@ -13,6 +13,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ class SecurityIT {
         OperatorCommand.Result status = tool.run("-c", own, "security");
         assertEquals(0, status.exitCode(), status.toString());
 
-        AdminTool admin = new AdminTool("5.5.0", folder, "127.0.0.1:1").signingAs("alice", "of-alice");
+        AdminTool admin = new AdminTool(Checkout.NEWEST_RELEASE, folder, "127.0.0.1:1").signingAs("alice", "of-alice");
         String[] change = {"-a", leader, "-k", "notifyBrokerRoleChanged", "-v", "false"};
         assertTrue(admin.run("updateControllerConfig", change).contains("CODE: " + Stranger.NO_PERMISSION));
         String done = admin.withTls().run("updateControllerConfig", change);

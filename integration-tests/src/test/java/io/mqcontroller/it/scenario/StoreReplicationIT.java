@@ -37,7 +37,7 @@ class StoreReplicationIT {
     void storesOfTheseReleases(@TempDir Path folder) throws IOException {
         Map<String, ManagedProcess> running = new TreeMap<>();
         try {
-            for (String version : List.of("5.3.3", "5.5.0")) {
+            for (String version : List.of("5.3.3", Checkout.NEWEST_RELEASE)) {
                 running.put(version, start(version, Files.createDirectory(folder.resolve(version))));
             }
             running.forEach((version, tests) ->

@@ -12,6 +12,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
 import java.io.IOException;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** Brokers that come to our controllers with messages, or leave them: what each such scenario needs. */
 abstract class UpgradeScenario {
-    static final String VERSION = System.getProperty("it.release", "5.5.0");
+    static final String VERSION = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
     static final String GROUP = "broker-a";
 
     final Path folder = Folders.temporary("upgrade");

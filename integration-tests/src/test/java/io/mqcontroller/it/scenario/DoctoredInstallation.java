@@ -1,0 +1,57 @@
+package io.mqcontroller.it.scenario;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.process.Checkout;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Makes an installation of the newest RocketMQ whose jars can be changed as a later release might change them. */
+record DoctoredInstallation(Path home) {
+    static DoctoredInstallation at(Path home) throws IOException {
+        Path lib = Files.createDirectories(home.resolve("lib"));
+        try (Stream<Path> jars = Files.list(Checkout.rocketMqJars(Checkout.NEWEST_RELEASE))) {
+            for (Path jar : jars.toList()) {
+                Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
+            }
+        }
+        return new DoctoredInstallation(home);
+    }
+
+    /**
+     * Replaces a name in one class file by another of the same length.
+     *
+     * @param type below {@code org/apache/rocketmq}; its first part is also the name of its jar
+     */
+    DoctoredInstallation rename(String type, String name, String newName) throws IOException {
+        assertEquals(name.length(), newName.length());
+        String module = type.substring(0, type.indexOf('/'));
+        Path jar = home.resolve("lib/rocketmq-" + module + "-" + Checkout.NEWEST_RELEASE + ".jar");
+        if (Files.isSymbolicLink(jar)) {
+            Path original = Files.readSymbolicLink(jar);
+            Files.delete(jar);
+            Files.copy(original, jar);
+        }
+        try (FileSystem classes = FileSystems.newFileSystem(jar)) {
+            Path file = classes.getPath("org/apache/rocketmq/" + type + ".class");
+            String bytes = Files.readString(file, ISO_8859_1);
+            assertTrue(bytes.contains(name), name);
+            Files.writeString(file, bytes.replace(name, newName), ISO_8859_1);
+        }
+        return this;
+    }
+
+    DoctoredInstallation callingItself(String release) throws IOException {
+        return rename("common/MQVersion", constantOf(Checkout.NEWEST_RELEASE), constantOf(release));
+    }
+
+    private static String constantOf(String release) {
+        return "V" + release.replace('.', '_');
+    }
+}

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.OperatorReply;
@@ -93,6 +94,16 @@ class GroupCheckCommandTest {
                 ctl.output());
         assertEquals(1, ctl.run("group", "check", "-o", "plain"));
         assertEquals("C/b\treplica 2 lacks 1001 messages\nC/c\treplica 2 was last heard 13.6 s ago\n", ctl.output());
+    }
+
+    @Test
+    void aGroupWithoutAFitSlaveIsInTroubleAndDegraded() {
+        GroupDetails group = behind("a", EVERYTHING.toBuilder()).toBuilder()
+                .setProblem(GroupProblem.newBuilder().setCode("NO_OTHER_IN_SYNC"))
+                .build();
+        assertTrouble("replica 2 is unfit to take over, and no other slave is fit; see mqctl group describe", group);
+        assertEquals(0, ctl.run("group", "list"));
+        assertTrue(ctl.output().contains("degraded"), ctl.output());
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class AgentCore {
         lease = new ControllerLease(shared);
         peers = new PeerConfirmation(shared, lease, keeper);
         permit = new WriteFencing(shared, lease, keeper, peers, promises);
-        heartbeats = new Heartbeats(shared, search, requests, keeper, lease, permit, peers);
+        heartbeats = new Heartbeats(shared, search, requests, keeper, lease, permit, peers, roles, promises);
         masterWatch = new MasterWatch(shared, search, heartbeats);
         periodicRequests = new PeriodicRequests(shared, search, requests, roles);
         shutdown = new Shutdown(shared, search, keeper, roles, heartbeats);
@@ -105,10 +105,7 @@ public final class AgentCore {
         } else if (event instanceof AgentEvent.SwitchDone done) {
             onSwitchDone(done.attempt());
         } else if (event instanceof AgentEvent.SwitchFailed failed) {
-            if (roles.onFailed(failed.attempt(), failed.reason())) {
-                shared.resignedEpoch = shared.knownMasterEpoch;
-                heartbeats.soon();
-            }
+            roles.onFailed(failed.attempt(), failed.reason());
         } else if (event instanceof AgentEvent.PermitRevoked revoked) {
             onPermitRevoked(revoked.masterEpoch());
         } else if (event instanceof AgentEvent.WritesPaused paused) {
@@ -265,7 +262,7 @@ public final class AgentCore {
 
     private void onGroup(Requests.Sent sent, GroupView view) {
         if (sent.content() instanceof ControllerRequest.Register && registration.onRegistered(view)) {
-            roles.start(registration.epochOfLastLife());
+            roles.start(registration.epochOfLastLife(), view.masterEpoch());
             onView(view);
             periodicRequests.onRegistered();
             heartbeats.soon();

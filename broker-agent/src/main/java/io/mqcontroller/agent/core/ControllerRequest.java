@@ -22,7 +22,8 @@ public sealed interface ControllerRequest {
      * Answered by {@link ControllerAnswer.Heartbeat}.
      *
      * @param roleEpoch under which masterEpoch it has {@code role}; 0: none
-     * @param resigns it takes no writes under {@code roleEpoch} any more, and wants to be replaced
+     * @param resigns it takes no writes under {@code roleEpoch} any more, and wants to be replaced; or it
+     *     declines elections after a failed promotion
      * @param registeredMs since the first registration of this process was answered
      * @param masterGone of a slave: its master's port is closed
      */
@@ -45,7 +46,8 @@ public sealed interface ControllerRequest {
             HeartbeatStatus status,
             HandOverReport handOver,
             long registeredMs,
-            boolean masterGone)
+            boolean masterGone,
+            PromotionReport promotion)
             implements ControllerRequest {}
 
     /** Answered by {@link ControllerAnswer.Group}. */

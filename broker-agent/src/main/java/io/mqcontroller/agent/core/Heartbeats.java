@@ -20,10 +20,13 @@ final class Heartbeats implements AgentTask {
     private final ControllerLease lease;
     private final WriteFencing permit;
     private final PeerConfirmation peers;
+    private final RoleSwitch roles;
+    private final Promises promises;
     private long dueMs = SharedState.NEVER;
     private long lastStrong;
     private long firstResigned = Long.MAX_VALUE;
     private String unfitSaid = "";
+    private PromotionReport promotionSaid = PromotionReport.NONE;
 
     Heartbeats(
             SharedState shared,
@@ -32,7 +35,9 @@ final class Heartbeats implements AgentTask {
             SyncStateSetKeeper keeper,
             ControllerLease lease,
             WriteFencing permit,
-            PeerConfirmation peers) {
+            PeerConfirmation peers,
+            RoleSwitch roles,
+            Promises promises) {
         this.shared = shared;
         this.search = search;
         this.requests = requests;
@@ -40,6 +45,8 @@ final class Heartbeats implements AgentTask {
         this.lease = lease;
         this.permit = permit;
         this.peers = peers;
+        this.roles = roles;
+        this.promises = promises;
     }
 
     /** Sends the next heartbeat at once: the leader should know what is new here. */
@@ -73,8 +80,16 @@ final class Heartbeats implements AgentTask {
             shared.actions.add(new AgentAction.UseAckRule(shared.ruleInForce));
             soon();
         }
-        if (!shared.report.unfit().equals(unfitSaid)) {
-            unfitSaid = shared.report.unfit();
+    }
+
+    /** A switchover or an election may be waiting for these changes, so they do not wait for the next heartbeat. */
+    private void noteChanges() {
+        if (!promotion().equals(promotionSaid)) {
+            promotionSaid = promotion();
+            soon();
+        }
+        if (!roles.unfit().equals(unfitSaid)) {
+            unfitSaid = roles.unfit();
             shared.actions.note(
                     AgentAction.Note.Kind.PROBLEM,
                     unfitSaid.isEmpty() ? "fit to be master again" : "not fit to be master: " + unfitSaid);
@@ -84,6 +99,9 @@ final class Heartbeats implements AgentTask {
 
     @Override
     public void advance() {
+        if (shared.isRegistered()) {
+            noteChanges();
+        }
         if (shared.nowMs < dueMs()) {
             return;
         }
@@ -122,18 +140,23 @@ final class Heartbeats implements AgentTask {
                 resigns ? shared.resignedEpoch : shared.roleEpoch,
                 report.wantedAckRule(),
                 settings.learner(),
-                resigns,
-                report.unfit(),
+                resigns || roles.declinesElections(),
+                roles.unfit(),
                 status(),
                 handOver(resigns),
                 shared.nowMs - shared.registeredAtMs,
-                shared.isMasterGone()));
+                shared.isMasterGone(),
+                promotion()));
         if (report.wantedAckRule() == AckRule.ALL_IN_SYNC) {
             lastStrong = sent.number();
         }
         if (resigns) {
             firstResigned = Math.min(firstResigned, sent.number());
         }
+    }
+
+    private PromotionReport promotion() {
+        return new PromotionReport(shared.isMaster() && shared.nowMs < promises.untilMs(), roles.noWritesSinceEpoch());
     }
 
     /** The report on a hand-over. It names the successor only together with the resignation. */

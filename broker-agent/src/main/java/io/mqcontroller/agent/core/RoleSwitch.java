@@ -5,15 +5,19 @@ import io.mqcontroller.agent.core.AgentAction.Note.Kind;
 /**
  * Switches the broker to the role that the controllers have recorded. There is one switch at a time; an epoch is done
  * only when the broker's switch has succeeded. A switch that fails is tried again, and given back if it is to become
- * master and fails repeatedly; a newer epoch that comes meanwhile is next.
+ * master and fails repeatedly or hangs; a newer epoch that comes meanwhile is next.
  */
 final class RoleSwitch implements AgentTask {
     private static final long MIN_RETRY_MS = 200;
     private static final long MAX_RETRY_MS = 5_000;
-    private static final int FAILURES_BEFORE_GIVING_BACK = 3;
+
+    /** Far above a healthy switch, which may wait seconds for writes to end and for consume queues to be built. */
+    private static final long HUNG_AFTER_MS = 30_000;
 
     private final SharedState shared;
+    private final SwitchFailures history = new SwitchFailures();
     private Attempt attempt;
+    private boolean hung;
     private long attempts;
     private int failures;
     private int failedEpoch = SharedState.NO_EPOCH;
@@ -21,15 +25,24 @@ final class RoleSwitch implements AgentTask {
     private int epochOfLastLife = SharedState.NO_EPOCH;
     private String followed = "";
 
-    private record Attempt(long number, int masterEpoch, boolean toMaster, String haAddress) {}
+    /** The newest masterEpoch under which this replica may have accepted writes, in this process or an earlier one. */
+    private int lastWritableEpoch = SharedState.NO_EPOCH;
+
+    private record Attempt(long number, int masterEpoch, boolean toMaster, String haAddress, long beganMs) {}
 
     RoleSwitch(SharedState shared) {
         this.shared = shared;
     }
 
-    /** Begins after registration. A role as master up to this epoch belongs to an earlier life of the process. */
-    void start(int lastLife) {
+    /**
+     * Begins after registration.
+     *
+     * @param lastLife a role as master up to this epoch belongs to an earlier life of the process
+     * @param registeredEpoch the group's masterEpoch at registration
+     */
+    void start(int lastLife, int registeredEpoch) {
         epochOfLastLife = lastLife;
+        lastWritableEpoch = Math.max(lastWritableEpoch, registeredEpoch);
     }
 
     /**
@@ -69,9 +82,32 @@ final class RoleSwitch implements AgentTask {
         return attempt != null;
     }
 
+    /** Why this replica should be elected only as a last resort; empty: no reason. */
+    String unfit() {
+        String failing = history.unfit(shared.nowMs);
+        return failing.isEmpty() ? shared.report.unfit() : failing;
+    }
+
+    /** Whether this replica asks not to be elected now. A replica that was elected regardless tries to switch. */
+    boolean declinesElections() {
+        return (hung || history.backsOff(shared.nowMs)) && !isElected();
+    }
+
+    /** See {@link PromotionReport#noWritesSinceEpoch}. */
+    int noWritesSinceEpoch() {
+        return shared.resigns() && lastWritableEpoch < shared.resignedEpoch ? lastWritableEpoch + 1 : 0;
+    }
+
     @Override
     public long dueMs() {
-        return attempt == null && wantsSwitch() ? retryDueMs : Long.MAX_VALUE;
+        if (attempt != null) {
+            return hung ? Long.MAX_VALUE : attempt.beganMs + HUNG_AFTER_MS;
+        }
+        if (!wantsSwitch()) {
+            return Long.MAX_VALUE;
+        }
+        // Failures under an older epoch must not delay a promotion.
+        return failedEpoch == shared.view.masterEpoch() ? retryDueMs : Long.MIN_VALUE;
     }
 
     private boolean wantsSwitch() {
@@ -84,17 +120,36 @@ final class RoleSwitch implements AgentTask {
 
     @Override
     public void advance() {
-        if (attempt == null && wantsSwitch() && shared.nowMs >= retryDueMs) {
+        if (attempt != null) {
+            watchAttempt();
+        } else if (shared.nowMs >= dueMs()) {
             begin(shared.view);
-        } else if (attempt == null && shared.state == AgentState.SLAVE) {
+        } else if (shared.state == AgentState.SLAVE) {
             followHaAddress();
         }
+    }
+
+    /** A hung switch blocks all later ones, so a master's role that comes meanwhile is given back as well. */
+    private void watchAttempt() {
+        if (shared.nowMs >= dueMs()) {
+            hung = true;
+            history.onHung(attempt.toMaster, "it has not finished within " + HUNG_AFTER_MS / 1_000 + " s");
+            shared.complain(unfit());
+        }
+        if (hung && isElected()) {
+            giveBack();
+        }
+    }
+
+    private void giveBack() {
+        shared.resignedEpoch = shared.view.masterEpoch();
+        history.onPromotionFailed(shared.nowMs);
     }
 
     private void begin(GroupView view) {
         boolean toMaster = view.master() == shared.brokerId;
         String haAddress = haAddressOf(view);
-        attempt = new Attempt(++attempts, view.masterEpoch(), toMaster, haAddress);
+        attempt = new Attempt(++attempts, view.masterEpoch(), toMaster, haAddress, shared.nowMs);
         if (toMaster) {
             if (shared.state != AgentState.FENCED) {
                 leaveRole("becomes master under epoch " + view.masterEpoch());
@@ -127,7 +182,11 @@ final class RoleSwitch implements AgentTask {
         if (attempt == null || attempt.number != number) {
             return false;
         }
-        boolean counts = attempt.masterEpoch == shared.knownMasterEpoch && !shared.stopping;
+        // After a resignation the leader relies on this replica accepting no write under that epoch.
+        boolean counts = attempt.masterEpoch == shared.knownMasterEpoch
+                && attempt.masterEpoch != shared.resignedEpoch
+                && !shared.stopping;
+        history.onSucceeded(attempt.toMaster && counts);
         boolean isNews = counts && shared.roleEpoch != attempt.masterEpoch;
         if (isNews) {
             settle();
@@ -135,6 +194,7 @@ final class RoleSwitch implements AgentTask {
             shared.actions.note(Kind.STATE, "the switch to masterEpoch " + attempt.masterEpoch + " came too late");
         }
         attempt = null;
+        hung = false;
         failures = 0;
         retryDueMs = Long.MIN_VALUE;
         return isNews;
@@ -142,30 +202,34 @@ final class RoleSwitch implements AgentTask {
 
     private void settle() {
         shared.roleEpoch = attempt.masterEpoch;
+        if (attempt.toMaster) {
+            lastWritableEpoch = Math.max(lastWritableEpoch, attempt.masterEpoch);
+        }
         followed = attempt.haAddress;
         shared.complain("");
         shared.become(
                 attempt.toMaster ? AgentState.MASTER : AgentState.SLAVE, "switched under epoch " + attempt.masterEpoch);
     }
 
-    /** True: this epoch must be given back. */
-    boolean onFailed(long number, String reason) {
+    void onFailed(long number, String reason) {
         if (attempt == null || attempt.number != number) {
-            return false;
+            return;
         }
         Attempt failed = attempt;
         attempt = null;
+        hung = false;
+        history.onFailed(failed.toMaster, reason);
         failures = failed.masterEpoch == failedEpoch ? failures + 1 : 1;
         failedEpoch = failed.masterEpoch;
-        retryDueMs = shared.nowMs + Math.min(MAX_RETRY_MS, MIN_RETRY_MS << Math.min(10, failures - 1));
+        retryDueMs = shared.nowMs + SwitchFailures.delayMs(failures, MIN_RETRY_MS, MAX_RETRY_MS);
         shared.complain("switch to " + (failed.toMaster ? "master" : "slave") + " under epoch " + failed.masterEpoch
                 + " failed " + failures + " times: " + reason);
         shared.actions.note(Kind.SWITCH_FAILED, shared.problem);
         if (shared.roleEpoch == failed.masterEpoch) {
             leaveRole(shared.problem);
         }
-        return failed.toMaster
-                && failures >= FAILURES_BEFORE_GIVING_BACK
-                && failed.masterEpoch == shared.knownMasterEpoch;
+        if (failures >= SwitchFailures.LIMIT && failed.masterEpoch == shared.view.masterEpoch() && isElected()) {
+            giveBack();
+        }
     }
 }

@@ -28,6 +28,7 @@ import io.mqcontroller.proto.controller.HeartbeatRequest;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
+import io.mqcontroller.proto.controller.PromotionReport;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
@@ -37,6 +38,9 @@ import java.util.Optional;
 /** Converts the core's values to messages of {@code controller.proto} and back. */
 public final class ControllerCodec {
     private static final int PROTOCOL_VERSION = 1;
+
+    /** A controller keeps no more of a text, and closes the connection when a heartbeat is too long. */
+    private static final int MAX_TEXT_LENGTH = 255;
 
     private final GroupName group;
     private final String zone;
@@ -127,6 +131,8 @@ public final class ControllerCodec {
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
         replica.cutOff().ifPresent(status::setCutOff);
+        replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
+                .setBrokerVersionWarning(truncated(release.warning())));
         return HeartbeatRequest.newBuilder()
                 .setGroup(group)
                 .setBrokerId(heartbeat.brokerId())
@@ -152,7 +158,14 @@ public final class ControllerCodec {
                         .setFailed(heartbeat.handOver().failed()))
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
+                .setPromotion(PromotionReport.newBuilder()
+                        .setWaiting(heartbeat.promotion().waiting())
+                        .setNoWritesSinceEpoch(heartbeat.promotion().noWritesSinceEpoch()))
                 .build();
+    }
+
+    private static String truncated(String text) {
+        return text.substring(0, Math.min(MAX_TEXT_LENGTH, text.length()));
     }
 
     private static io.mqcontroller.proto.controller.LogComparison message(LogComparison log) {

@@ -70,7 +70,7 @@ class PromisesTest {
         agent.slaves = List.of(slave(3, 100));
         assertFalse(agent.pass(500).asks(ControllerRequest.AlterSyncStateSet.class));
         agent.on(new AgentEvent.PeerAnswered(question, true, 6));
-        assertTrue(agent.pass(500).asks(ControllerRequest.AlterSyncStateSet.class));
+        assertTrue(agent.tick().pass(500).asks(ControllerRequest.AlterSyncStateSet.class));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Tests switches to the recorded role: done only on success, tried again, given back, superseded. */
@@ -77,6 +78,93 @@ class RoleSwitchTest {
         assertTrue(agent.did(AgentAction.BecomeMaster.class), "a new epoch is a new attempt");
         agent.done().is(AgentState.MASTER);
         assertFalse(agent.heartbeat().resigns());
+    }
+
+    /** Fails the switch that has begun, and its two retries. */
+    private void failThrice() {
+        agent.failed().pass(200).failed().pass(400).failed();
+    }
+
+    /** Lets time pass while the leader answers heartbeats; returns for how long they met the condition. */
+    private long heartbeatsWhile(Predicate<ControllerRequest.Heartbeat> condition) {
+        long sinceMs = agent.nowMs;
+        while (condition.test(agent.pass(1).heartbeat())) {
+            assertTrue(agent.nowMs - sinceMs < 3_600_000, "it never ends");
+        }
+        return agent.nowMs - sinceMs;
+    }
+
+    @Test
+    void aSlaveWhoseSwitchKeepsFailingIsUnfitUntilItSucceeds() {
+        AgentHarness once = new AgentHarness().registered(view(2, 5, 8, 2)).failed();
+        assertEquals("", once.heartbeat().unfit(), "a single failure is only retried");
+        agent.registered(view(2, 5, 8, 2));
+        failThrice();
+        assertEquals("its switch to slave failed: disk", agent.heartbeat().unfit());
+        agent.pass(800).done();
+        assertEquals("", agent.heartbeat().unfit());
+    }
+
+    @Test
+    void failuresAsSlaveDoNotDelayAPromotion() {
+        agent.registered(view(2, 5, 8, 1, 2));
+        failThrice();
+        assertTrue(agent.push(view(1, 6, 9, 1)).did(AgentAction.BecomeMaster.class));
+    }
+
+    @Test
+    void aResignationTellsSinceWhenNoWriteWasAccepted() {
+        agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
+        failThrice();
+        assertEquals(new PromotionReport(false, 5), agent.heartbeat().promotion());
+        agent.push(view(1, 6, 9, 1)).done().push(view(1, 7, 10, 1));
+        failThrice();
+        assertEquals(new PromotionReport(false, 7), agent.heartbeat().promotion(), "it was master under epoch 6");
+        agent.push(view(1, 8, 11, 1)).done().on(new AgentEvent.PermitRevoked(8));
+        ControllerRequest.Heartbeat afterWrites = agent.heartbeat();
+        assertTrue(afterWrites.resigns());
+        assertEquals(PromotionReport.NONE, afterWrites.promotion());
+    }
+
+    @Test
+    void aMasterThatIsBoundByAPromiseReportsThatItWaits() {
+        agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).done();
+        assertFalse(agent.isWritable());
+        assertTrue(agent.heartbeat().promotion().waiting());
+        heartbeatsWhile(heartbeat -> heartbeat.promotion().waiting());
+        assertTrue(agent.isWritable());
+    }
+
+    @Test
+    void electionsAreDeclinedLongerAfterEachFailedPromotionUpToALimit() {
+        agent.registered(view(0, 4, 7, 1));
+        int epoch = 4;
+        for (long seconds : List.of(1L, 2L, 4L, 8L, 16L, 30L, 30L)) {
+            agent.push(view(1, ++epoch, epoch, 1));
+            failThrice();
+            agent.push(view(0, ++epoch, epoch, 1));
+            assertEquals(seconds, heartbeatsWhile(ControllerRequest.Heartbeat::resigns) / 1_000);
+        }
+    }
+
+    @Test
+    void aFailedPromotionMakesASlaveUnfitForAWhile() {
+        agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
+        failThrice();
+        agent.push(view(2, 6, 10, 2)).done().is(AgentState.SLAVE);
+        assertEquals("its switch to master failed: disk", agent.heartbeat().unfit());
+        assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.unfit().isEmpty()) / 1_000);
+    }
+
+    @Test
+    void aPromotionThatHangsIsGivenBackAndDoesNotCountWhenItEnds() {
+        agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
+        long attempt = agent.switchAttempt();
+        assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.resigns()) / 1_000);
+        assertEquals(5, agent.heartbeat().promotion().noWritesSinceEpoch());
+        assertTrue(agent.heartbeat().unfit().contains("has not finished within 30 s"));
+        agent.on(new AgentEvent.SwitchDone(attempt)).is(AgentState.FENCED);
+        assertFalse(agent.isWritable());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentState;
+import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.spi.ExampleBroker;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -78,6 +79,16 @@ class BrokerAgentTest {
         assertEquals(WritePermit.REFUSED, permit.enter());
         broker.failToSwitch(false);
         awaitWritable();
+    }
+
+    @Test
+    void heartbeatsTellTheReleaseWithBoundedLength() throws IOException {
+        broker.runs(new BrokerRelease("5.6.0", "x".repeat(100_000)));
+        startAgent(controller.address());
+        awaitWritable();
+        awaitThat(() -> !controller.heartbeats().isEmpty());
+        assertEquals("5.6.0", controller.heartbeats().get(0).getStatus().getBrokerVersion());
+        assertEquals("x".repeat(255), controller.heartbeats().get(0).getStatus().getBrokerVersionWarning());
     }
 
     @Test

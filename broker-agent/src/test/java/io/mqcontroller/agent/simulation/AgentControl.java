@@ -211,6 +211,11 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
             if (heartbeat.resigns()) {
                 simulation.count(Counter.RESIGNED);
             }
+            if (heartbeat.promotion().noWritesSinceEpoch() > 0) {
+                simulation
+                        .invariants()
+                        .onPromotionFailed(broker, broker.life(), heartbeat.roleEpoch(), simulation.virtualMs());
+            }
             if (heartbeat.handOver().to() != 0) {
                 long to = heartbeat.handOver().to();
                 simulation.invariants().onHandedOver(broker, heartbeat.roleEpoch(), to);

@@ -61,6 +61,21 @@ class AgentSimulationTest {
                 .run();
     }
 
+    @ParameterizedTest(name = "seed {0} with failing promotions")
+    @MethodSource("firstSeeds")
+    void staysSafeWhenPromotionsFail(long seed) {
+        Simulation.of(seed, chance -> Plan.draw(chance).withPromotionsFailingEvery(chance.oneOf(1_000L, 4_000L)))
+                .run();
+    }
+
+    @ParameterizedTest(name = "seed {0} with two successors during a promise")
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void staysSafeWhenASuccessorIsReplacedDuringItsPromise(long seed) {
+        Simulation simulation = Simulation.of(seed, Plan.quiet(false, 300));
+        simulation.faults().replaceTwiceDuringAPromise();
+        simulation.run();
+    }
+
     /**
      * An epoch file that names what is behind the log; one that names what was cut off; a former master whose own set holds all of a
      * later master's.

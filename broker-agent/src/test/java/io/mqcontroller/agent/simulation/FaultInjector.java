@@ -39,6 +39,7 @@ final class FaultInjector {
         every(plan.unfitEveryMs(), this::makeUnfit);
         every(plan.switchOverEveryMs(), this::switchOver);
         every(plan.upgrade().oldLogs() ? EXPIRE_EVERY_MS : 0, this::expire);
+        every(plan.promotionsFailEveryMs(), this::failPromotions);
     }
 
     private List<Runnable> corners() {
@@ -61,6 +62,7 @@ final class FaultInjector {
     void end() {
         ended = true;
         simulation.brokers().forEach(broker -> broker.suffers(""));
+        simulation.brokers().forEach(broker -> broker.failPromotions(false));
     }
 
     private void every(long meanMs, Runnable fault) {
@@ -296,6 +298,34 @@ final class FaultInjector {
         here.forEach(one -> cut(one, there, true, true, forUs));
     }
 
+    /**
+     * Has two successors follow each other while the old master still writes on the promise of the first. The second is outside the
+     * old master's set, so it has promised nothing. Random faults hardly ever line up like this. For {@link Plan#quiet}.
+     */
+    void replaceTwiceDuringAPromise() {
+        simulation.time().after(8_000_000, () -> {
+            SimBroker master = simulation.brokers().stream()
+                    .filter(SimBroker::isMaster)
+                    .findFirst()
+                    .orElseThrow();
+            List<SimBroker> slaves =
+                    simulation.brokers().stream().filter(SimBroker::isSlave).toList();
+            SimBroker second = slaves.get(1);
+            cut(master, List.of(second), true, true, 15_000_000);
+            long isolatedUs = chance.between(5_000_000, 6_000_000);
+            simulation
+                    .time()
+                    .after(
+                            isolatedUs,
+                            () -> cut(master, new ArrayList<>(simulation.controllers()), true, true, 8_000_000));
+            long aloneUs = isolatedUs + chance.between(1_200_000, 2_200_000);
+            simulation.time().after(aloneUs, () -> cut(master, List.of(slaves.get(0)), true, true, 6_000_000));
+            for (long afterUs = 0; afterUs < 4_000_000; afterUs += 50_000) {
+                simulation.time().after(aloneUs + afterUs, () -> switchOver(second, 300, 1_000));
+            }
+        });
+    }
+
     /** A master stands still for longer than its lease, with writes that no client was told of. */
     private void freeze() {
         pause(anyBroker(), chance.between(2_500_000, 6_000_000));
@@ -317,11 +347,7 @@ final class FaultInjector {
         SimBroker target = chance.oneOf(slaves.isEmpty() ? simulation.brokers() : slaves);
         long limitMs = chance.oneOf(20L, 300L, 3_000L);
         long maxLag = chance.oneOf(5L, 1_000L, 1_000L);
-        simulation.controllers().stream()
-                .filter(SimController::isReadyLeader)
-                .filter(leader -> target.brokerId() > 0)
-                .findFirst()
-                .ifPresent(leader -> leader.switchOver(target.group(), target.brokerId(), limitMs, maxLag));
+        switchOver(target, limitMs, maxLag);
         if (plan.crashEveryMs() > 0 && chance.permille(200)) {
             SimProcess victim =
                     chance.oneOf(chance.oneOf(simulation.brokersOf(target.group())), target, anyController());
@@ -332,6 +358,14 @@ final class FaultInjector {
                 }
             });
         }
+    }
+
+    private void switchOver(SimBroker target, long limitMs, long maxLag) {
+        simulation.controllers().stream()
+                .filter(SimController::isReadyLeader)
+                .filter(leader -> target.brokerId() > 0)
+                .findFirst()
+                .ifPresent(leader -> leader.switchOver(target.group(), target.brokerId(), limitMs, maxLag));
     }
 
     private void trouble(SimBroker broker, SimBroker master) {
@@ -346,6 +380,15 @@ final class FaultInjector {
             }
             case 1 -> pause(broker, lastingUs());
             default -> cut(broker, List.of(master), true, true, chance.between(1_000_000, 4_000_000));
+        }
+    }
+
+    /** A broker can't become master: for a while, or until all faults end. */
+    private void failPromotions() {
+        SimBroker broker = chance.oneOf(simulation.brokers());
+        broker.failPromotions(true);
+        if (chance.permille(700)) {
+            simulation.time().after(lastingUs(), () -> broker.failPromotions(false));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.LeaseWithinItsGrant;
@@ -51,7 +52,12 @@ enum Mutant {
     ADMITS_WHILE_BOUND(PermitMutants::admitsWhileBound) {
         @Override
         Plan plan(Chance chance) {
-            return Plan.draw(chance).withSwitchOversEvery(500);
+            return Plan.quiet(false, 300);
+        }
+
+        @Override
+        void addFaults(FaultInjector faults) {
+            faults.replaceTwiceDuringAPromise();
         }
     },
     WEAKER_THAN_TOLD(RoleMutants::weakerThanTold),
@@ -164,6 +170,28 @@ enum Mutant {
         @Override
         Plan plan(Chance chance) {
             return Plan.draw(chance).withSwitchOversEvery(500);
+        }
+    },
+    SET_RESTORED_AFTER_WRITES {
+        @Override
+        int noWritesSinceEpoch(ControllerRequest.Heartbeat heartbeat) {
+            return heartbeat.resigns() ? 1 : 0;
+        }
+
+        @Override
+        Plan plan(Chance chance) {
+            return Plan.draw(chance).withPromotionsFailingEvery(4_000);
+        }
+    },
+    ELECTED_AGAIN_WITHOUT_BACKOFF {
+        @Override
+        boolean resigns(ControllerRequest.Heartbeat heartbeat) {
+            return heartbeat.resigns() && heartbeat.roleEpoch() == heartbeat.knownMasterEpoch();
+        }
+
+        @Override
+        Plan plan(Chance chance) {
+            return Plan.draw(chance).withPromotionsFailingEvery(1_000);
         }
     },
     LEADER_GRANTS_WITHOUT_PROOF {
@@ -295,6 +323,9 @@ enum Mutant {
         return MIXED.contains(this) ? plan.with(Mixture.draw(chance)) : plan;
     }
 
+    /** Schedules faults that the plan would hardly ever draw. */
+    void addFaults(FaultInjector faults) {}
+
     Set<Class<? extends Invariant>> without() {
         return Set.of();
     }
@@ -326,6 +357,16 @@ enum Mutant {
     /** The broker that the leader elects when this one is named; 0: its own choice. */
     long heir(long named) {
         return named;
+    }
+
+    /** Whether the leader takes the sender for resigned. */
+    boolean resigns(ControllerRequest.Heartbeat heartbeat) {
+        return heartbeat.resigns();
+    }
+
+    /** Since which epoch the leader believes that the sender has accepted no write. */
+    int noWritesSinceEpoch(ControllerRequest.Heartbeat heartbeat) {
+        return heartbeat.promotion().noWritesSinceEpoch();
     }
 
     boolean forgetsPermitAtAck() {

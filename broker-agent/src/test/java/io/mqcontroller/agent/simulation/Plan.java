@@ -30,6 +30,7 @@ import java.util.Set;
  * @param leasesDiffer whether each controller draws the length of its leases at each of its starts
  * @param mixture which brokers have no agent
  * @param upgrade what brokers have from before; none is without an agent where they bring old logs
+ * @param promotionsFailEveryMs how often, on average, a broker begins to fail every switch to master; 0: never
  */
 record Plan(
         int controllers,
@@ -68,7 +69,8 @@ record Plan(
         long switchOverEveryMs,
         boolean leasesDiffer,
         Mixture mixture,
-        Upgrade upgrade) {
+        Upgrade upgrade,
+        long promotionsFailEveryMs) {
     /** So much do the margins of leases and promises allow, and no more. */
     private static final long MAX_DRIFT_PPM = 30_000;
 
@@ -131,7 +133,8 @@ record Plan(
                 0,
                 false,
                 Mixture.NONE,
-                Upgrade.NONE);
+                Upgrade.NONE,
+                0);
     }
 
     private static LeaseMode drawMode(Chance chance) {
@@ -178,7 +181,8 @@ record Plan(
                 0,
                 false,
                 Mixture.NONE,
-                Upgrade.NONE);
+                Upgrade.NONE,
+                0);
     }
 
     /** A plan with three controllers, one group of three brokers, and no faults. */
@@ -220,7 +224,8 @@ record Plan(
                 0,
                 false,
                 Mixture.NONE,
-                Upgrade.NONE);
+                Upgrade.NONE,
+                0);
     }
 
     Plan withLeasesThatDiffer() {
@@ -240,7 +245,20 @@ record Plan(
         return with(leasesDiffer, other.oldLogs() ? Mixture.NONE : mixture, switchOverEveryMs, other);
     }
 
+    Plan withPromotionsFailingEvery(long meanMs) {
+        return with(leasesDiffer, mixture, switchOverEveryMs, upgrade, meanMs);
+    }
+
     private Plan with(boolean leasesOfTheirOwn, Mixture other, long switchOversEveryMs, Upgrade otherUpgrade) {
+        return with(leasesOfTheirOwn, other, switchOversEveryMs, otherUpgrade, promotionsFailEveryMs);
+    }
+
+    private Plan with(
+            boolean leasesOfTheirOwn,
+            Mixture other,
+            long switchOversEveryMs,
+            Upgrade otherUpgrade,
+            long promotionsFailMs) {
         return new Plan(
                 controllers,
                 groups,
@@ -278,7 +296,8 @@ record Plan(
                 switchOversEveryMs,
                 leasesOfTheirOwn,
                 other,
-                otherUpgrade);
+                otherUpgrade,
+                promotionsFailMs);
     }
 
     /**

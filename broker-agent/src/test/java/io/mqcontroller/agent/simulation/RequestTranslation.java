@@ -8,11 +8,13 @@ import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.LeaseAnswer;
+import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.AckRule;
@@ -117,12 +119,13 @@ final class RequestTranslation {
                 h.roleEpoch(),
                 AckRule.valueOf(h.ackRule().name()),
                 h.learner(),
-                h.resigns(),
+                mutant.resigns(h),
                 h.unfit(),
                 status(h.status()),
                 handOver(h.handOver()),
                 h.registeredMs(),
                 h.masterGone(),
+                new PromotionReport(h.promotion().waiting(), mutant.noWritesSinceEpoch(h)),
                 connection);
     }
 
@@ -159,7 +162,8 @@ final class RequestTranslation {
                         .toList(),
                 "",
                 Optional.empty(),
-                "");
+                "",
+                BrokerRelease.UNKNOWN);
     }
 
     private HandOverReport handOver(io.mqcontroller.agent.core.HandOverReport report) {

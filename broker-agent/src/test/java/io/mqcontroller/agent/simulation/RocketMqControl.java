@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.HandOverReport;
 import io.mqcontroller.agent.core.Identity;
+import io.mqcontroller.agent.core.PromotionReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -261,7 +262,8 @@ final class RocketMqControl implements BrokerControl {
                 new ControllerRequest.HeartbeatStatus(0, 0, List.of()),
                 HandOverReport.NONE,
                 0,
-                false);
+                false,
+                PromotionReport.NONE);
         List.copyOf(sessions.values()).forEach(session -> session.send(0, heartbeat));
     }
 

@@ -27,6 +27,7 @@ final class SimBroker extends SimProcess implements Broker {
     private boolean withAgent;
     private String unfit = "";
     private boolean epochsMistaken;
+    private boolean promotionsFail;
 
     // The fields from here on belong to one life of the process.
     private BrokerControl control;
@@ -174,6 +175,11 @@ final class SimBroker extends SimProcess implements Broker {
         unfit = trouble;
     }
 
+    /** While this is set, each switch to master with an agent fails, also after a restart. */
+    void failPromotions(boolean fail) {
+        promotionsFail = fail;
+    }
+
     void keep(Identity identity) {
         identityFile = Optional.of(identity);
     }
@@ -208,18 +214,19 @@ final class SimBroker extends SimProcess implements Broker {
     void becomeMaster(int epoch, SortedSet<Long> syncStateSet, Consumer<Boolean> switched) {
         boolean wasLeading = leading;
         beginSwitch(wasLeading && keepsSlaves());
-        switchLater(switched, () -> {
+        boolean doomed = withAgent && promotionsFail;
+        if (doomed && chance.permille(500)) {
+            // A real switch may fail after it has written the epoch file.
+            beginEpoch(epoch);
+        }
+        switchLater(doomed, switched, () -> {
             role = Role.MASTER;
             leading = true;
             roleEpoch = epoch;
             if (wasLeading && withAgent) {
                 log.continueUnder(epoch);
             } else {
-                if (withAgent && simulation.mutant().coversBeginning()) {
-                    log.coverBeginning();
-                }
-                log.beginEpoch(epoch);
-                checkEpochs(epoch);
+                beginEpoch(epoch);
             }
             epochStart = log.size();
             writes.begin(AckRule.ALL_IN_SYNC, syncStateSet);
@@ -232,6 +239,14 @@ final class SimBroker extends SimProcess implements Broker {
         });
     }
 
+    private void beginEpoch(int epoch) {
+        if (withAgent && simulation.mutant().coversBeginning()) {
+            log.coverBeginning();
+        }
+        log.beginEpoch(epoch);
+        checkEpochs(epoch);
+    }
+
     /** When it stays master under another epoch. An agent lets slaves come again that would not hear of that. */
     private boolean keepsSlaves() {
         return !withAgent
@@ -242,7 +257,7 @@ final class SimBroker extends SimProcess implements Broker {
     /** @param switched told whether it is a slave now */
     void becomeSlave(int epoch, String haAddress, Consumer<Boolean> switched) {
         beginSwitch(false);
-        switchLater(switched, () -> {
+        switchLater(false, switched, () -> {
             role = Role.SLAVE;
             roleEpoch = epoch;
             if (withAgent) {
@@ -277,11 +292,12 @@ final class SimBroker extends SimProcess implements Broker {
         replication.stopFollowing();
     }
 
-    private void switchLater(Consumer<Boolean> switched, Runnable change) {
+    private void switchLater(boolean doomed, Consumer<Boolean> switched, Runnable change) {
         long tookUs = chance.between(500, simulation.plan().switchMaxMs() * 1_000);
-        boolean fails = withAgent
-                && !simulation.isHealed()
-                && chance.permille(simulation.plan().switchFailPermille());
+        boolean fails = doomed
+                || withAgent
+                        && !simulation.isHealed()
+                        && chance.permille(simulation.plan().switchFailPermille());
         after(tookUs, () -> {
             if (fails) {
                 role = Role.NONE;

@@ -143,6 +143,7 @@ public final class Simulation {
         brokers.values().forEach(broker -> time.after(clients.between(0, 2_000_000), broker::start));
         groups.forEach(this::produceLater);
         faults.begin();
+        mutant.addFaults(faults);
     }
 
     /** Goes on until this is so; tells how many milliseconds of virtual time that took. */

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.spi;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.SlaveProgress;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class ExampleBroker implements BrokerReplica {
     private volatile SortedSet<Long> members = new TreeSet<>();
     private volatile AckRule rule = AckRule.ALL_IN_SYNC;
     private volatile boolean failsToSwitch;
+    private volatile Optional<BrokerRelease> release = Optional.empty();
 
     public ExampleBroker(WritePermit permit) {
         this.permit = permit;
@@ -61,6 +63,15 @@ public final class ExampleBroker implements BrokerReplica {
     @Override
     public synchronized LogPosition position() {
         return new LogPosition(lastEpoch, epochStart, log.size(), log.size());
+    }
+
+    @Override
+    public Optional<BrokerRelease> release() {
+        return release;
+    }
+
+    public void runs(BrokerRelease other) {
+        release = Optional.of(other);
     }
 
     @Override

@@ -21,12 +21,14 @@ public record AgentStatus(
         List<Slave> slaves,
         String zone,
         Optional<LogComparison> log,
-        String cutOff) {
+        String cutOff,
+        BrokerRelease release) {
     public AgentStatus {
         slaves = List.copyOf(slaves);
         Objects.requireNonNull(zone, "zone");
         Objects.requireNonNull(log, "log");
         Objects.requireNonNull(cutOff, "cutOff");
+        Objects.requireNonNull(release, "release");
     }
 
     /**

@@ -148,6 +148,7 @@ public interface ControllerService {
             HandOverReport handOver,
             long registeredMs,
             boolean masterGone,
+            PromotionReport promotion,
             ConnectionId connection) {
         public AgentHeartbeat {
             Objects.requireNonNull(group, "group");
@@ -158,6 +159,7 @@ public interface ControllerService {
             Objects.requireNonNull(ackRule, "ackRule");
             Objects.requireNonNull(unfit, "unfit");
             Objects.requireNonNull(status, "status");
+            Objects.requireNonNull(promotion, "promotion");
             Objects.requireNonNull(handOver, "handOver");
             Objects.requireNonNull(connection, "connection");
         }

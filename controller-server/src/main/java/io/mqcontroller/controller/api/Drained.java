@@ -16,7 +16,7 @@ public record Drained(List<One> replicas, boolean changed) {
     }
 
     /**
-     * @param master whether the replica is still master
+     * @param master whether the replica is still master, or its successor does not accept writes yet
      * @param hindrance why no other replica can take over now; empty: no reason is known
      */
     public record One(GroupKey group, BrokerId id, String address, boolean drained, boolean master, String hindrance) {

@@ -71,7 +71,7 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
         FIRST_ELECTION_WAITS(Effect.NO_FIRST_MASTER),
         /** The log of a replica holds damaged data. */
         LOG_DAMAGED(Effect.DAMAGED_LOG),
-        /** Besides the master no replica is alive and in the SyncStateSet. */
+        /** Besides the master no replica is alive, fit and in the SyncStateSet. */
         NO_OTHER_IN_SYNC(Effect.NO_SUCCESSOR),
         /** It has a single replica. */
         ONE_REPLICA(Effect.NO_SUCCESSOR),

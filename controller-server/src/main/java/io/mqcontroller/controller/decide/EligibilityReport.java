@@ -74,6 +74,17 @@ public final class EligibilityReport {
                 set);
     }
 
+    /** Why this replica can't become master, with the cause that its agent reports; {@code cause} is empty if it reports none. */
+    public static Explanation explain(BrokerGroup group, LivenessView live, BrokerId target, String cause) {
+        Explanation plain = explain(group, live, target);
+        boolean byOwnReport = plain.why()
+                .filter(why -> why == Why.UNFIT || why == Why.RESIGNED)
+                .isPresent();
+        return byOwnReport && !cause.isEmpty()
+                ? Explanation.of(plain.why().get(), plain.text() + ": " + cause, "cause", cause)
+                : plain;
+    }
+
     private static Why whyOf(ReplicaReport report) {
         if (!report.alive()) {
             return report.silentMs() < 0 ? Why.NEVER_HEARD : Why.SILENT;

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.liveness;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.AgentsView;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.LogComparison;
@@ -31,6 +32,7 @@ public final class AgentStatuses {
         private String zone = "";
         private Optional<LogComparison> log = Optional.empty();
         private String cutOff = "";
+        private BrokerRelease release = BrokerRelease.UNKNOWN;
         private boolean knowsHandOver;
         private String unfit = "";
 
@@ -43,6 +45,7 @@ public final class AgentStatuses {
             zone = newer(zone, status.zone());
             log = newer(log, status.log());
             cutOff = newer(cutOff, status.cutOff());
+            release = newer(release, status.release());
             knowsHandOver = heartbeat.handOver().known();
             unfit = newer(unfit, heartbeat.unfit());
         }
@@ -53,7 +56,7 @@ public final class AgentStatuses {
         }
 
         private AgentStatus status() {
-            return new AgentStatus(leaseRemainingMs, fencings, slaves, zone, log, cutOff);
+            return new AgentStatus(leaseRemainingMs, fencings, slaves, zone, log, cutOff, release);
         }
     }
 

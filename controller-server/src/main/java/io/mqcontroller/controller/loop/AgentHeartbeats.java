@@ -17,6 +17,7 @@ import io.mqcontroller.controller.mastership.LeaseGrants;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.MasterLeases;
+import io.mqcontroller.controller.mastership.Promotions;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
@@ -43,6 +44,7 @@ final class AgentHeartbeats {
     private final ControllerObserver observer;
     private final AgentStatuses statuses;
     private final SwitchOvers switchOvers;
+    private final Promotions promotions;
     private final DamagedMasters damagedMasters;
     private final LogComparisonOrders logOrders;
 
@@ -55,6 +57,7 @@ final class AgentHeartbeats {
             MasterLeases leases,
             AgentStatuses statuses,
             SwitchOvers switchOvers,
+            Promotions promotions,
             DamagedMasters damagedMasters,
             LogComparisonOrders logOrders,
             ControllerObserver observer) {
@@ -66,6 +69,7 @@ final class AgentHeartbeats {
         grants = new LeaseGrants(clock, log, elections, leases, observer);
         this.statuses = statuses;
         this.switchOvers = switchOvers;
+        this.promotions = promotions;
         this.damagedMasters = damagedMasters;
         this.logOrders = logOrders;
         this.observer = observer;
@@ -80,10 +84,17 @@ final class AgentHeartbeats {
             return;
         }
         BrokerGroup group = log.group(heartbeat.group()).orElseThrow();
-        grants.noteResignation(heartbeat, group);
+        if (Promotions.hasFailed(heartbeat, group)) {
+            promotions.onFailed(heartbeat, group);
+        } else {
+            grants.noteResignation(heartbeat, group);
+        }
         damagedMasters.look(heartbeat, group);
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
+        if (granted.isPresent() && !heartbeat.promotion().waiting()) {
+            switchOvers.onWritable(group);
+        }
         log.confirm(
                 answer,
                 new Reply.Done<>(new LeaseAnswer(

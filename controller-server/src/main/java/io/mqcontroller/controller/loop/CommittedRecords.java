@@ -9,6 +9,7 @@ import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.MasterLeases;
+import io.mqcontroller.controller.mastership.Promotions;
 import io.mqcontroller.controller.mastership.RoleAnnouncer;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
@@ -35,6 +36,7 @@ final class CommittedRecords {
     private final MasterLeases leases;
     private final Elections elections;
     private final SwitchOvers switchOvers;
+    private final Promotions promotions;
     private final Drains drains;
     private final LogContradictions logs;
     private final SlaveLags lags;
@@ -53,6 +55,7 @@ final class CommittedRecords {
             MasterLeases leases,
             Elections elections,
             SwitchOvers switchOvers,
+            Promotions promotions,
             Drains drains,
             LogContradictions logs,
             SlaveLags lags,
@@ -66,6 +69,7 @@ final class CommittedRecords {
         this.leases = leases;
         this.elections = elections;
         this.switchOvers = switchOvers;
+        this.promotions = promotions;
         this.drains = drains;
         this.logs = logs;
         this.lags = lags;
@@ -97,6 +101,7 @@ final class CommittedRecords {
             if (!readBack) {
                 effect.records().forEach(CommittedRecords::report);
             }
+            promotions.onCommitted(effect.before(), effect.records());
             effect.records().forEach(record -> compareLogs(record, effect.before()));
             effect.records().forEach(record -> onEffect(record, effect.own()));
         }

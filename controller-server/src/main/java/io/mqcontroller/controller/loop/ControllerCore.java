@@ -26,6 +26,7 @@ import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.PreferredMasters;
+import io.mqcontroller.controller.mastership.Promotions;
 import io.mqcontroller.controller.mastership.RoleAnnouncer;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.mastership.SyncStateSets;
@@ -83,6 +84,7 @@ public final class ControllerCore {
     private final SlaveLags lags;
     private final GroupProblemFinder problems;
     private final SwitchOvers switchOvers;
+    private final Promotions promotions;
     private final Drains drains;
     private final Elections elections;
     private final LogContradictions logs;
@@ -129,6 +131,7 @@ public final class ControllerCore {
         problems = new GroupProblemFinder(liveness, log::isLeading);
         view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
+        promotions = new Promotions(clock, log, liveness, elections);
         drains = new Drains(clock, log, switchOvers, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
         SyncStateSets syncStateSets = new SyncStateSets(settings, clock, log, liveness, elections, logs, observer);
@@ -155,6 +158,7 @@ public final class ControllerCore {
                         leases,
                         agents,
                         switchOvers,
+                        promotions,
                         new DamagedMasters(switchOvers, drains),
                         logOrders,
                         observer),
@@ -172,6 +176,7 @@ public final class ControllerCore {
                 leases,
                 elections,
                 switchOvers,
+                promotions,
                 drains,
                 logs,
                 lags,
@@ -393,6 +398,7 @@ public final class ControllerCore {
     private void onRestore(ControllerEvent.Restore restore) {
         try {
             log.restore(SnapshotCodec.read(restore.content()));
+            promotions.clear();
             recentStates.restore(log.committed());
             logs.restore(log.committed().metadata());
             view.beginAnew();

@@ -204,7 +204,7 @@ final class RequestHandler {
                     Refusal.UNKNOWN_REPLICA,
                     "replica " + request.to() + " of " + group.key() + " is not registered");
         } else if (group.isMaster(request.to()) && liveness.isAlive(group.key(), request.to())) {
-            log.confirm(answer, new Reply.Done<>(new Elected(RoleViews.of(group, liveness), false)));
+            switchOvers.confirmMaster(group, answer);
         } else {
             Optional<String> obstacle = switchOvers.obstacle(group, request);
             if (obstacle.isPresent()) {
@@ -256,7 +256,9 @@ final class RequestHandler {
             BrokerGroup group, ControllerService.SwitchOver request, Consumer<Reply<Elected>> answer) {
         if (request.mayLose()) {
             electionRequests.elect(
-                    group, new ControllerService.ElectMaster(request.group(), Optional.of(request.to()), true), answer);
+                    group,
+                    new ControllerService.ElectMaster(request.group(), Optional.of(request.to()), true),
+                    switchOvers.afterPromotion(answer));
         } else {
             switchOvers.refuse(
                     answer,

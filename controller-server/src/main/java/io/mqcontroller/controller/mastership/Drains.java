@@ -94,7 +94,7 @@ public final class Drains implements LeaderTask {
                             replica.id(),
                             replica.address(),
                             request.drained(),
-                            group.isMaster(replica.id()),
+                            group.isMaster(replica.id()) || switchOvers.isLeaving(key, replica.id()),
                             group.isMaster(replica.id()) ? hindrances.getOrDefault(key, "") : ""));
                     if (replica.drained() != request.drained()) {
                         records.add(new MetadataRecord.ReplicaDrained(key, replica.id(), request.drained()));

@@ -89,7 +89,7 @@ public final class GroupInspection {
     /** Why the replica can't become master now, if it can't. */
     private Explanation whyNotMaster(BrokerGroup group, LivenessView live, BrokerId id) {
         if (elections.policy().choose(group, live, Ballot.only(id)).isEmpty()) {
-            return EligibilityReport.explain(group, live, id);
+            return EligibilityReport.explain(group, live, id, agents.unfit(new ReplicaKey(group.key(), id)));
         }
         return group.replicas().get(id).drained()
                 ? Explanation.of(Why.DRAINED, "it is being drained")

@@ -130,8 +130,8 @@ public final class GroupProblemFinder {
             return Optional.of(new Finding(Reason.LOG_DAMAGED, broken));
         }
         List<BrokerId> dead = those(group, id -> !isAlive(group, id));
-        boolean succeeded =
-                group.syncStateSet().members().stream().anyMatch(id -> !group.isMaster(id) && isAlive(group, id));
+        boolean succeeded = group.syncStateSet().members().stream()
+                .anyMatch(id -> !group.isMaster(id) && isAlive(group, id) && isFit(group, id));
         if (!succeeded) {
             List<BrokerId> others = those(group, id -> !group.isMaster(id) && !isLearner(group, id));
             return Optional.of(new Finding(others.isEmpty() ? Reason.ONE_REPLICA : Reason.NO_OTHER_IN_SYNC, others));
@@ -143,8 +143,8 @@ public final class GroupProblemFinder {
     }
 
     /** Whether nothing can be wrong with the group but its logs. Nearly all groups are so, nearly always. */
-    static boolean isWhole(BrokerGroup group, boolean allAlive) {
-        return allAlive
+    static boolean isWhole(BrokerGroup group, boolean allAliveAndFit) {
+        return allAliveAndFit
                 && group.master().isPresent()
                 && group.replicas().size() > 1
                 && group.syncStateSet().members().size() == group.replicas().size();
@@ -156,6 +156,10 @@ public final class GroupProblemFinder {
 
     private boolean isAlive(BrokerGroup group, BrokerId id) {
         return !leading.getAsBoolean() || liveness.isAlive(group.key(), id);
+    }
+
+    private boolean isFit(BrokerGroup group, BrokerId id) {
+        return !leading.getAsBoolean() || liveness.fitnessOf(group.key(), id) == Fitness.FIT;
     }
 
     private boolean isLearner(BrokerGroup group, BrokerId id) {

@@ -109,7 +109,7 @@ final class ProblemWords {
         }
         return switch (report.fitness()) {
             case UNFIT -> "alive, but unfit";
-            case RESIGNED -> "stopping";
+            case RESIGNED -> "alive, but has resigned";
             case LEARNER -> "a learner";
             case FIT -> group.syncStateSet().contains(id) ? "alive" : "alive, but not in sync";
         };

@@ -81,12 +81,13 @@ public final class ViewBuilder {
     private void add(BrokerGroup group) {
         replicas += group.replicas().size();
         int agents = 0;
-        int aliveBefore = replicasAlive;
+        int aliveAndFit = 0;
         for (Replica replica : group.replicas().values()) {
             BrokerId id = replica.id();
             agents += replica.agent() ? 1 : 0;
             if (leading && liveness.isAlive(group.key(), id)) {
                 replicasAlive++;
+                aliveAndFit += liveness.fitnessOf(group.key(), id) == Fitness.FIT ? 1 : 0;
                 longestSilenceMs = Math.max(longestSilenceMs, liveness.silentMsOf(group.key(), id, nowMs));
             }
             if (leading && group.everElected() && !group.isMaster(id)) {
@@ -95,9 +96,8 @@ public final class ViewBuilder {
         }
         withAgent += agents;
         mixed += group.isMixed() ? 1 : 0;
-        boolean allAlive =
-                !leading || replicasAlive - aliveBefore == group.replicas().size();
-        if (!GroupProblemFinder.isWhole(group, allAlive)) {
+        if (!GroupProblemFinder.isWhole(
+                group, !leading || aliveAndFit == group.replicas().size())) {
             suspects.add(group);
         }
         if (group.master().isPresent()) {

@@ -137,6 +137,10 @@ final class GroupCheckCommand extends SessionCommand {
                     + Cell.bytes(lag.getBytes()).shown();
         }
         boolean inPlace = replica.getLearner() || group.getSyncStateSetList().contains(replica.getBrokerId());
-        return inPlace ? "" : "is not in the SyncStateSet, so it can't take over";
+        if (!inPlace) {
+            return "is not in the SyncStateSet, so it can't take over";
+        }
+        boolean unfit = GroupReports.lacksSuccessor(group) && !replica.getLearner();
+        return unfit ? "is unfit to take over, and no other slave is fit; see mqctl group describe" : "";
     }
 }

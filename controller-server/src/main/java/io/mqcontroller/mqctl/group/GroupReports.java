@@ -22,7 +22,7 @@ public final class GroupReports {
     /** The state of a group in one word. */
     public enum State {
         OK(Tone.GOOD),
-        /** It takes writes, but a replica is dead or not in the SyncStateSet. */
+        /** It takes writes, but a replica is dead or not in the SyncStateSet, or no slave is fit to take over. */
         DEGRADED(Tone.WARNING),
         /** It waits for its first election. */
         NEW(Tone.WARNING),
@@ -52,7 +52,12 @@ public final class GroupReports {
         boolean whole = group.getReplicasList().stream()
                 .allMatch(replica -> replica.getAlive()
                         && (replica.getLearner() || group.getSyncStateSetList().contains(replica.getBrokerId())));
-        return whole ? State.OK : State.DEGRADED;
+        return whole && !lacksSuccessor(group) ? State.OK : State.DEGRADED;
+    }
+
+    /** Whether the leader finds no slave that is alive, in sync and fit. */
+    static boolean lacksSuccessor(GroupDetails group) {
+        return group.getProblem().getCode().equals("NO_OTHER_IN_SYNC");
     }
 
     static Optional<ReplicaDetails> masterOf(GroupDetails group) {

@@ -2,6 +2,7 @@ package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.AlterSyncStateSet;
@@ -15,6 +16,7 @@ import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
@@ -38,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Translates protobuf requests of one connection into those of the controller. Refuses invalid fields before the controller
@@ -45,6 +48,7 @@ import java.util.TreeSet;
  */
 public final class AgentRequests {
     private static final long MAX_SWITCH_OVER_LIMIT_MS = 60_000;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\"]");
 
     private final ConnectionId connection;
     private final boolean tool;
@@ -128,6 +132,12 @@ public final class AgentRequests {
                 handOver(request),
                 Math.max(0, request.getRegisteredMs()),
                 request.getMasterGone(),
+                new PromotionReport(
+                        request.getPromotion().getWaiting(),
+                        atLeast(
+                                0,
+                                "promotion.no_writes_since_epoch",
+                                request.getPromotion().getNoWritesSinceEpoch())),
                 connection);
     }
 
@@ -253,7 +263,8 @@ public final class AgentRequests {
                                 status.getLogComparison(),
                                 cut(status.getLogComparison().getDamage())))
                         : Optional.empty(),
-                cut(status.getCutOff()));
+                cut(status.getCutOff()),
+                new BrokerRelease(cut(status.getBrokerVersion()), cut(status.getBrokerVersionWarning())));
     }
 
     private static BrokerId id(String field, long id) throws BadRequestException {
@@ -294,6 +305,6 @@ public final class AgentRequests {
     /** Shortens a text for the log and for people, and removes control characters. */
     private static String cut(String reason) {
         String part = reason.length() > Limits.MAX_TEXT_LENGTH ? reason.substring(0, Limits.MAX_TEXT_LENGTH) : reason;
-        return part.replaceAll("[\\p{Cntrl}\"]", " ");
+        return UNPRINTABLE.matcher(part).replaceAll(" ");
     }
 }

@@ -82,6 +82,8 @@ public final class GroupDetailsAnswers {
                 .setLeaseRemainingMs(agent.status().leaseRemainingMs())
                 .setFencings(agent.status().fencings())
                 .setZone(agent.status().zone())
+                .setBrokerVersion(agent.status().release().version())
+                .setBrokerVersionWarning(agent.status().release().warning())
                 .setCutOff(agent.status().cutOff()));
         details.agent()
                 .flatMap(agent -> agent.status().log())

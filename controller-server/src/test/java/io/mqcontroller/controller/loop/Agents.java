@@ -2,12 +2,14 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.LeaseAnswer;
+import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
@@ -37,7 +39,7 @@ final class Agents {
 
     /** Status of an agent that does not compare logs. */
     static AgentStatus status(List<AgentStatus.Slave> slaves) {
-        return new AgentStatus(0, 0, slaves, "", Optional.empty(), "");
+        return new AgentStatus(0, 0, slaves, "", Optional.empty(), "", BrokerRelease.UNKNOWN);
     }
 
     /** A connected slave as its master's agent sees it. */
@@ -56,6 +58,10 @@ final class Agents {
         int knownEpoch;
         long registeredMs = 60_000;
         boolean masterGone;
+        PromotionReport promotion = PromotionReport.NONE;
+
+        /** Whether it reports no role, as during a switch. */
+        boolean fenced;
 
         /** masterEpoch that it reports; -1: the recorded one, if it is master. */
         int claimedEpoch = -1;
@@ -89,7 +95,7 @@ final class Agents {
                     broker.maxOffset,
                     LEASE_MS,
                     broker.priority,
-                    master ? AgentRole.MASTER : AgentRole.SLAVE,
+                    fenced ? AgentRole.FENCED : master ? AgentRole.MASTER : AgentRole.SLAVE,
                     claimedEpoch >= 0 ? claimedEpoch : group().masterEpoch(),
                     rule,
                     learner,
@@ -99,6 +105,7 @@ final class Agents {
                     handOver,
                     registeredMs,
                     masterGone,
+                    promotion,
                     new ConnectionId(broker.connection));
         }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService.CompareLogs;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.LogComparison;
@@ -38,7 +39,7 @@ class DamagedLogTest {
                 agent == members.get(0) ? List.of(Agents.slave(2, 0), Agents.slave(3, 0)) : List.of();
         LogComparison log =
                 new LogComparison(state, 10, 10, OptionalLong.empty(), 0, 0, OptionalLong.empty(), "", order);
-        agent.status = new AgentStatus(0, 0, slaves, "", Optional.of(log), "");
+        agent.status = new AgentStatus(0, 0, slaves, "", Optional.of(log), "", BrokerRelease.UNKNOWN);
         agent.beat();
     }
 

@@ -74,6 +74,8 @@ class DrainTest {
         h.pass(600);
         assertTrue(handsOver(members.get(0)));
         isMaster("g", 2);
+        assertTrue(drain("g", 1, true).value().replicas().get(0).master(), "it may still get the role back");
+        members.get(1).beat();
         assertEquals(false, drain("g", 1, true).value().replicas().get(0).master());
         h.pass(600);
         assertEquals(Optional.empty(), members.get(1).beat().value().handOver(), "it is not drained");
@@ -136,6 +138,9 @@ class DrainTest {
         boolean second = b.get(0).beat().value().handOver().isPresent();
         assertTrue(first != second, "one of the two is told");
         assertTrue(handsOver(first ? a.get(0) : b.get(0)));
+        h.pass(600);
+        assertEquals(false, handsOver(first ? b.get(0) : a.get(0)), "the first new master does not accept writes yet");
+        (first ? a : b).get(1).beat();
         h.pass(600);
         assertTrue(handsOver(first ? b.get(0) : a.get(0)));
         isMaster("a", 2);

@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.AgentRole;
+import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.server.messages.GroupDetailsAnswers;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,6 +31,22 @@ class GroupInspectionTest {
 
     private GroupDetails details(String name) {
         return ask(name, Optional.empty(), 0).groups().get(0);
+    }
+
+    @Test
+    void theReleaseThatAnAgentReportsReachesTools() {
+        Agents.Agent agent = new Agents(h).start("g", 1);
+        agent.status =
+                new AgentStatus(0, 0, List.of(), "", Optional.empty(), "", new BrokerRelease("5.6.0", "Untested."));
+        agent.beat();
+
+        ProblemReporter problems = new ProblemReporter(h.core::view, group -> false, () -> h.nowMs);
+        ReplicaDetails replica = GroupDetailsAnswers.of(ask("g", Optional.empty(), 0), problems, "")
+                .getGroups(0)
+                .getReplicas(0);
+
+        assertEquals("5.6.0", replica.getBrokerVersion());
+        assertEquals("Untested.", replica.getBrokerVersionWarning());
     }
 
     @Test

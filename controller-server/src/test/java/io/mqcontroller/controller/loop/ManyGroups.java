@@ -2,6 +2,7 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
@@ -12,6 +13,7 @@ import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -386,10 +388,11 @@ final class ManyGroups {
                 false,
                 false,
                 "",
-                new AgentStatus(1_500, 0, slaves, "", Optional.empty(), ""),
+                new AgentStatus(1_500, 0, slaves, "", Optional.empty(), "", BrokerRelease.UNKNOWN),
                 HandOverReport.NONE,
                 nowMs,
                 false,
+                PromotionReport.NONE,
                 connection(group, id));
     }
 

@@ -87,6 +87,8 @@ class SwitchOverTest {
         master.beat();
         isMaster(3);
         assertEquals(epoch + 1, h.group("g").masterEpoch());
+        assertTrue(answer.isWaiting(), "the new master does not accept writes yet");
+        members.get(2).beat();
         assertTrue(answer.value().changed());
         assertEquals(0, h.observer.heldUp, "the lease was given back");
     }
@@ -147,8 +149,11 @@ class SwitchOverTest {
         master.beat();
         refused("NEEDS_AGENT", switchOver(2));
         agents.pass(Agents.COUNTED_MS);
-        assertTrue(switchOver(2, true).value().changed());
+        Answer<Elected> answer = switchOver(2, true);
         isMaster(2);
+        assertTrue(answer.isWaiting(), "the new master does not accept writes yet");
+        members.get(1).beat();
+        assertTrue(answer.value().changed());
     }
 
     @Test

@@ -9,13 +9,16 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.LeaseAnswer;
+import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
@@ -189,10 +192,15 @@ class AgentConnectionTest {
                 .setHeartbeat(heartbeat()
                         .setRegisteredMs(60_000)
                         .setMasterGone(true)
+                        .setPromotion(io.mqcontroller.proto.controller.PromotionReport.newBuilder()
+                                .setWaiting(true)
+                                .setNoWritesSinceEpoch(3))
                         .setUnfit("disk\n\"full\"")
                         .setStatus(io.mqcontroller.proto.controller.AgentStatus.newBuilder()
                                 .setFencings(2)
                                 .setZone("zone-a")
+                                .setBrokerVersion("5.5.1\033[2J\233")
+                                .setBrokerVersionWarning("x".repeat(10_000))
                                 .setLeaseRemainingMs(1_500)
                                 .addSlaves(SlaveStatus.newBuilder()
                                         .setBrokerId(2)
@@ -237,10 +245,12 @@ class AgentConnectionTest {
                                 List.of(new AgentStatus.Slave(new BrokerId(2), 10, 20, true, -1)),
                                 "zone-a",
                                 Optional.empty(),
-                                ""),
+                                "",
+                                new BrokerRelease("5.5.1 [2J ", "x".repeat(Limits.MAX_TEXT_LENGTH))),
                         HandOverReport.NONE,
                         60_000,
                         true,
+                        new PromotionReport(true, 3),
                         new ConnectionId(1))),
                 agent.service.calls);
     }

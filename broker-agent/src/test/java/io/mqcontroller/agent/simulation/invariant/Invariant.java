@@ -43,6 +43,9 @@ public interface Invariant {
     /** The master under this epoch says that it has stopped, and that this replica is to be elected. */
     default void onHandedOver(Broker broker, int masterEpoch, long to) {}
 
+    /** The agent, in this life of its process, gives this epoch back without having been master under it. */
+    default void onPromotionFailed(Broker broker, int life, int masterEpoch, long nowMs) {}
+
     /** The broker's machine has lost the end of the log, which had this size before. */
     default void onLogLost(Broker broker, int sizeBefore) {}
 

@@ -33,6 +33,7 @@ public final class Invariants {
         List<Invariant> rules = new ArrayList<>(List.of(
                 new OneMasterPerEpoch(),
                 new EpochsRise(),
+                new EpochsDoNotSpin(),
                 new MasterWasInSet(),
                 new LearnerStaysOut(brokers),
                 new RoleOnlyAfterSwitch(),
@@ -99,6 +100,10 @@ public final class Invariants {
 
     public void onHandedOver(Broker broker, int masterEpoch, long to) {
         each(rule -> rule.onHandedOver(broker, masterEpoch, to));
+    }
+
+    public void onPromotionFailed(Broker broker, int life, int masterEpoch, long nowMs) {
+        each(rule -> rule.onPromotionFailed(broker, life, masterEpoch, nowMs));
     }
 
     public void onLogLost(Broker broker, int sizeBefore) {

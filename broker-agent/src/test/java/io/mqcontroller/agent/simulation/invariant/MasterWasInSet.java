@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.simulation.invariant;
 
+import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.simulation.invariant.InvariantViolation;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -11,10 +13,23 @@ import java.util.TreeSet;
 
 /**
  * C3, C5: a new master was in the SyncStateSet before, and is in it now. One batch of records may both let a replica in
- * and elect it, so sets that masters have asked for count as well.
+ * and elect it, so sets that masters have asked for count as well. After a failed first promotion the leader lets
+ * replicas with empty logs in, which is harmless as long as the group has acknowledged nothing.
  */
 public final class MasterWasInSet implements Invariant {
     private final SortedMap<String, SortedSet<Long>> asked = new TreeMap<>();
+    private final SortedSet<GroupKey> failedToPromote = new TreeSet<>();
+    private final SortedMap<GroupKey, Integer> firstAcknowledgedEpoch = new TreeMap<>();
+
+    @Override
+    public void onPromotionFailed(Broker broker, int life, int masterEpoch, long nowMs) {
+        failedToPromote.add(broker.group());
+    }
+
+    @Override
+    public void onAcknowledged(Broker broker, int offset, long message, AckRule rule, SortedSet<Long> acking) {
+        firstAcknowledgedEpoch.merge(broker.group(), broker.roleEpoch(), Math::min);
+    }
 
     @Override
     public void onSetAsked(Broker broker, SortedSet<Long> set) {
@@ -32,7 +47,10 @@ public final class MasterWasInSet implements Invariant {
         }
         boolean elected =
                 before.isPresent() && before.get().everElected() && before.get().masterEpoch() != after.masterEpoch();
+        boolean stillEmpty = failedToPromote.contains(after.key())
+                && after.masterEpoch() <= firstAcknowledgedEpoch.getOrDefault(after.key(), Integer.MAX_VALUE);
         if (elected
+                && !stillEmpty
                 && !before.get().syncStateSet().contains(master)
                 && !asked.getOrDefault(after.key().toString(), new TreeSet<>()).contains(master.value())) {
             throw new InvariantViolation(

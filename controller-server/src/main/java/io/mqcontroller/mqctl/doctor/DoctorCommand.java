@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.doctor;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.config.ConfigInForce;
+import io.mqcontroller.mqctl.group.ReplicaRelease;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DiagnosticsRequest;
@@ -12,6 +13,7 @@ import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.Controllers.Answer;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,8 +44,26 @@ public final class DoctorCommand extends SessionCommand {
         cluster.nodes().forEach(node -> ids.put(node.endpoint(), node.name()));
         Diagnosis diagnosis = new Diagnosis(
                 cluster, metrics(controllers, answering, ids), configurations(controllers, answering, ids));
-        session().print(Finding.report("Doctor", diagnosis.findings(), session().isForScripts()));
-        return Finding.exitCode(diagnosis.findings());
+        List<Finding> findings = new ArrayList<>(diagnosis.findings());
+        if (cluster.leads()) {
+            findings.addAll(releases(controllers));
+        }
+        session().print(Finding.report("Doctor", findings, session().isForScripts()));
+        return Finding.exitCode(findings);
+    }
+
+    private static List<Finding> releases(Controllers controllers) {
+        try {
+            return ReplicaRelease.warnings(ReplicaRelease.ofAll(controllers)).stream()
+                    .map(warning -> new Finding(
+                            "brokers",
+                            warning,
+                            "run a tested RocketMQ release, or upgrade the agent; mqctl features lists the versions"))
+                    .toList();
+        } catch (CallException e) {
+            return List.of(
+                    new Finding("brokers", "their RocketMQ versions are not known: " + e.getMessage(), "mqctl status"));
+        }
     }
 
     private static Map<String, MetricsText> metrics(

@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.group.ReplicaRelease;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "features",
         description = {
-            "Shows which versions the controllers and the agents run, and which features wait until a controller is upgraded.",
+            "Shows which versions the controllers, the agents and the brokers run, and which features wait until a controller is upgraded.",
             "A feature that another controller would not understand is not used before all know it."
         })
 public final class FeaturesCommand extends SessionCommand {
@@ -63,8 +64,55 @@ public final class FeaturesCommand extends SessionCommand {
         if (!told) {
             report.line("No controller tells of features: upgrade them.", Tone.WARNING);
         }
+        addReleases(report, releases(report, controllers, cluster));
         session().print(report);
         return ExitCode.OK.number();
+    }
+
+    /** Only the leader knows the releases. The rest of the report does not need a leader, so it is printed in any case. */
+    private static List<ReplicaRelease> releases(Report report, Controllers controllers, ClusterStatus cluster) {
+        String failure = "no controller leads";
+        if (cluster.leads()) {
+            try {
+                return ReplicaRelease.ofAll(controllers);
+            } catch (CallException e) {
+                failure = e.getMessage();
+            }
+        }
+        report.line("The brokers' RocketMQ versions are not known: " + failure, Tone.WARNING);
+        return List.of();
+    }
+
+    private static void addReleases(Report report, List<ReplicaRelease> releases) {
+        Table table = new Table("GROUP", "ID", "ROCKETMQ", "ADDRESS");
+        List<Object> fields = new ArrayList<>();
+        for (ReplicaRelease release : releases) {
+            boolean known = !release.version().isEmpty();
+            boolean warns = !release.warning().isEmpty();
+            table.row(
+                    release.group().getCluster() + "/" + release.group().getBrokerName(),
+                    release.brokerId(),
+                    warns ? Cell.of(release.version(), Tone.WARNING) : known ? release.version() : "unknown",
+                    release.address());
+            fields.add(Report.object(
+                    "cluster",
+                    release.group().getCluster(),
+                    "group",
+                    release.group().getBrokerName(),
+                    "brokerId",
+                    release.brokerId(),
+                    "address",
+                    release.address(),
+                    "version",
+                    known ? release.version() : null,
+                    "warning",
+                    warns ? release.warning() : null));
+        }
+        report.field("replicas", fields);
+        if (!releases.isEmpty()) {
+            report.table(table);
+        }
+        ReplicaRelease.warnings(releases).forEach(warning -> report.line(warning, Tone.WARNING));
     }
 
     /** Agents are connected to all controllers, mostly; who sees most of a version knows best. */

@@ -89,7 +89,7 @@ public final class CompatibilityTable {
                 operator("remoting/protocol/subscription/SubscriptionGroupConfig")),
 
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
-        TLS_MODE_HANDLER(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
+        TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
         TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode")),
         REQUEST_HEADERS(
                 "remoting/protocol/RequestHeaderRegistry",

@@ -97,7 +97,7 @@ public final class StoreInternals {
     /** Sets how a port that is not open yet speaks TLS. Up to 5.3.2 it looks up the mode when it opens. */
     static void replaceTls(RemotingServer port, TlsMode mode, SslContext tls) {
         set(Hidden.TLS_CONTEXT, port, tls);
-        Object handler = get(Hidden.TLS_MODE_HANDLER, port);
+        Object handler = get(Hidden.TLS_DETECTOR, port);
         if (handler != null) {
             set(Hidden.TLS_MODE, handler, mode);
         }

@@ -18,7 +18,7 @@ record DoctoredInstallation(Path home) {
         Path lib = Files.createDirectories(home.resolve("lib"));
         try (Stream<Path> jars = Files.list(Checkout.rocketMqJars(Checkout.NEWEST_RELEASE))) {
             for (Path jar : jars.toList()) {
-                Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
+                Files.copy(jar, lib.resolve(jar.getFileName()));
             }
         }
         return new DoctoredInstallation(home);
@@ -33,11 +33,6 @@ record DoctoredInstallation(Path home) {
         assertEquals(name.length(), newName.length());
         String module = type.substring(0, type.indexOf('/'));
         Path jar = home.resolve("lib/rocketmq-" + module + "-" + Checkout.NEWEST_RELEASE + ".jar");
-        if (Files.isSymbolicLink(jar)) {
-            Path original = Files.readSymbolicLink(jar);
-            Files.delete(jar);
-            Files.copy(original, jar);
-        }
         try (FileSystem classes = FileSystems.newFileSystem(jar)) {
             Path file = classes.getPath("org/apache/rocketmq/" + type + ".class");
             String bytes = Files.readString(file, ISO_8859_1);

@@ -13,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
@@ -92,14 +93,14 @@ final class AgentAssembly {
                 config.relaySendsAtStopMs());
         replication = new ConfirmedHaService(
                 this::checkSlavesSoon,
-                master -> new ReplicaLog(client(), master, REPLICA_LOG_TIMEOUT_MS),
+                master -> new ReplicaLog(client(), GroupIdentity.of(names), master, REPLICA_LOG_TIMEOUT_MS),
                 this::isInSyncStateSet);
         StoreSetup.apply(store, replication);
         tables = new BrokerTables(broker, this::isMaster);
         roles = new StoreRoleSwitch(
                 store, replication, new BrokerRoleSteps(broker, writes, services, tables, virtualIp, smallFiles));
         health = StoreHealth.of(store);
-        damageReports = new DamageReports(names.getBrokerName(), replication::getSyncStateSet, this::onDamageFound);
+        damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
         replica = new RocketMqBrokerReplica(
@@ -126,7 +127,13 @@ final class AgentAssembly {
         }
         return Optional.of(new LogComparer(
                 new LogComparer.Host(
-                        store, roles::following, members::others, this::client, damageReports, new BrokerLog()),
+                        store,
+                        replication::savedRanges,
+                        roles::following,
+                        members::others,
+                        this::client,
+                        damageReports,
+                        new BrokerLog()),
                 config.logComparisonBytesPerSecond()));
     }
 

@@ -6,15 +6,17 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
-import io.mqcontroller.agent.rocketmq.fencing.WriteHolder;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
 import io.mqcontroller.agent.rocketmq.forwarding.OffsetRequestProcessor;
 import io.mqcontroller.agent.rocketmq.forwarding.ReadRequestProcessor;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.forwarding.StartingPointProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -34,7 +36,7 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
     private static final int MAX_WAITING_LOG_READS = 64;
 
     /** Writes need the permit, and consumers a broker that is not stale. */
-    void guardClientRequests(WritesInProgress writes, WriteHolder held, Staleness staleness) {
+    void guardClientRequests(WritesInProgress writes, ClientForwarding held, Staleness staleness) {
         AnswerGate gate = new AnswerGate(writes);
         PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, held);
         sends.registerSendMessageHook(broker.getSendMessageHookList());
@@ -45,8 +47,9 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
                     sends,
                     stock -> new PermittedProcessor(stock, writes, gate, held),
                     stock -> new OffsetRequestProcessor(
-                            stock, writes, held, tables::master, staleness::ofOffsets, client),
-                    stock -> new ReadRequestProcessor(stock, staleness::ofRole));
+                            stock, writes, held, held.offsetQueries(), tables::master, staleness::ofOffsets, client),
+                    stock -> new ReadRequestProcessor(stock, staleness::ofRole),
+                    stock -> new StartingPointProcessor(stock, held.offsetQueries()));
         }
     }
 
@@ -60,15 +63,18 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS),
                 BrokerAgent.daemons("mqagent-log-reader"));
+        GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
         LogRanges log = new LogRanges(StoreInternals.innermost(broker.getMessageStore()));
         for (RemotingServer port : ports()) {
             port.registerProcessor(
                     AgentRequest.LEASE_QUESTION.code(), new PeerQuestionProcessor(agent::askedByPeer), null);
-            port.registerProcessor(AgentRequest.LOG_RANGE.code(), new LogRangeProcessor(log), logReader);
+            port.registerProcessor(AgentRequest.LOG_RANGE.code(), group.guard(new LogRangeProcessor(log)), logReader);
             tables.serveAt(port);
-            port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), damageReports, logReader);
+            port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
             port.registerProcessor(
-                    AgentRequest.LOG_STATE.code(), new LogStateProcessor(broker::isSpecialServiceRunning, log), null);
+                    AgentRequest.LOG_STATE.code(),
+                    group.guard(new LogStateProcessor(broker::isSpecialServiceRunning, log)),
+                    null);
         }
     }
 

@@ -207,12 +207,13 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<String> probe() {
         SlaveRole following = roles.following();
+        // First: the metadata waits for the log, so it lags for the same cause.
+        if (following != null && replication.logProblem().isPresent()) {
+            return replication.logProblem();
+        }
         if (following != null && !tables.complete()) {
             return Optional.of(
                     "its topic and subscription tables are behind those of the master, or its consumer offsets");
-        }
-        if (following != null && replication.logProblem().isPresent()) {
-            return replication.logProblem();
         }
         Optional<String> damage = comparer.flatMap(LogComparer::damage);
         if (following != null && damage.isPresent()) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,14 +26,13 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 public final class DamageReports implements NettyRequestProcessor {
     private static final long FORGOTTEN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long TIMEOUT_MS = 3_000;
-    private static final String GROUP = "group";
     private static final String SLAVE = "slave";
     private static final String DAMAGED = "damaged";
     private static final String MASTER_FROM = "masterFrom";
     private static final String MASTER_TO = "masterTo";
     private static final String IN_SYNC = "inSync";
 
-    private final String group;
+    private final GroupIdentity group;
     private final Supplier<Set<Long>> syncStateSet;
     private final Consumer<ByteRange> ownDamage;
     private final Map<Long, Long> damagedSlaves = new ConcurrentHashMap<>();
@@ -41,7 +41,7 @@ public final class DamageReports implements NettyRequestProcessor {
      * @param syncStateSet the set that counts for acknowledgements now
      * @param ownDamage gets each range that a slave finds damaged in this broker's log; must not block
      */
-    public DamageReports(String group, Supplier<Set<Long>> syncStateSet, Consumer<ByteRange> ownDamage) {
+    public DamageReports(GroupIdentity group, Supplier<Set<Long>> syncStateSet, Consumer<ByteRange> ownDamage) {
         this.group = group;
         this.syncStateSet = syncStateSet;
         this.ownDamage = ownDamage;
@@ -73,8 +73,7 @@ public final class DamageReports implements NettyRequestProcessor {
     }
 
     private RemotingCommand notice(SlaveRole role) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
-        request.addExtField(GROUP, group);
+        RemotingCommand request = group.request(AgentRequest.DAMAGE_REPORT.code());
         request.addExtField(SLAVE, Long.toString(role.brokerId()));
         return request;
     }
@@ -95,10 +94,6 @@ public final class DamageReports implements NettyRequestProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
         Map<String, String> fields = request.getExtFields() == null ? Map.of() : request.getExtFields();
-        if (!group.equals(fields.get(GROUP))) {
-            return RemotingCommand.createResponseCommand(
-                    ResponseCode.SYSTEM_ERROR, "this is group " + group + ", not " + fields.get(GROUP));
-        }
         try {
             long slave = Long.parseLong(fields.get(SLAVE));
             if (fields.containsKey(MASTER_FROM)) {

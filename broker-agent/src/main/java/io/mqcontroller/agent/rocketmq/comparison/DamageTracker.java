@@ -7,6 +7,7 @@ import io.mqcontroller.agent.rocketmq.comparison.LogComparer.Host;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -58,7 +59,12 @@ final class DamageTracker {
         this.changed = changed;
         known = new KnownChecksums(
                 Path.of(host.store().getMessageStoreConfig().getStorePathRootDir(), "logChecksums"), files.fileSize());
-        repair = new LogRepair(own, files, known);
+        repair = new LogRepair(own, files, known, this::save);
+    }
+
+    private void save(ByteRange range) throws IOException {
+        Path directory = host.saved().get().saveRange(range.from(), range.to(), Instant.now());
+        host.listener().info("event=log_range_saved the bytes that a repair overwrites are kept in " + directory);
     }
 
     /** Begins anew with another master, which may have what the last one lacked. */

@@ -7,6 +7,8 @@ import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.comparison.LogCondition;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
+import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
@@ -41,18 +43,22 @@ public final class LogComparer implements AutoCloseable {
     /**
      * The broker whose log is compared.
      *
+     * @param saved exists once the store is loaded
      * @param following the role of a slave; gives null for any other
      * @param others addresses of the group's other brokers, as far as they can be found
      */
     public record Host(
             DefaultMessageStore store,
+            Supplier<SavedRanges> saved,
             Supplier<SlaveRole> following,
             Supplier<List<String>> others,
             Supplier<RemotingClient> client,
             DamageReports damageReports,
             AgentListener listener) {
         LogCopy logOf(String address) {
-            return new RemoteLog(new ReplicaLog(client.get(), address, TIMEOUT_MS), SOON_BYTES_PER_SECOND);
+            return new RemoteLog(
+                    new ReplicaLog(client.get(), GroupIdentity.of(store.getBrokerConfig()), address, TIMEOUT_MS),
+                    SOON_BYTES_PER_SECOND);
         }
     }
 

@@ -20,11 +20,19 @@ final class LogRepair {
     private final LogCopy own;
     private final LogFiles files;
     private final KnownChecksums known;
+    private final Backup backup;
 
-    LogRepair(LogCopy own, LogFiles files, KnownChecksums known) {
+    /** Saves a range of this broker's log durably. */
+    @FunctionalInterface
+    interface Backup {
+        void save(ByteRange range) throws IOException;
+    }
+
+    LogRepair(LogCopy own, LogFiles files, KnownChecksums known, Backup backup) {
         this.own = own;
         this.files = files;
         this.known = known;
+        this.backup = backup;
     }
 
     RepairDecision judge(ByteRange range, LogCopy master) throws IOException, InterruptedException {
@@ -80,6 +88,8 @@ final class LogRepair {
         if (!new MessageValidator(source, files.fileSize()).check(range).whole()) {
             return false;
         }
+        // No checksum covers the topic or the properties of a message, so these bytes may be the correct ones.
+        backup.save(range);
         for (long offset = range.from(); offset < range.to(); offset += PART_BYTES) {
             int length = (int) Math.min(PART_BYTES, range.to() - offset);
             byte[] bytes = source.read(offset, length);

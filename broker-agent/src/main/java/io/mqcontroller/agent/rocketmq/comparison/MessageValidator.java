@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.log.MessageHeader;
+import io.mqcontroller.agent.rocketmq.log.MessageSearch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -12,8 +13,6 @@ import org.apache.rocketmq.common.message.MessageDecoder;
  * damage elsewhere is found only if it makes the message unreadable, or puts it in the wrong place.
  */
 final class MessageValidator {
-    private static final int WINDOW_BYTES = 64 << 10;
-
     private final LogCopy log;
     private final long fileSize;
 
@@ -63,18 +62,6 @@ final class MessageValidator {
     /** Where the message begins in which this byte lies; at the latest where its file does. */
     private long beginBefore(long offset) throws IOException, InterruptedException {
         long file = offset / fileSize * fileSize;
-        long windowEnd = offset + 1;
-        while (windowEnd > file) {
-            long window = Math.max(file, windowEnd - WINDOW_BYTES);
-            byte[] bytes = log.read(window, (int) (windowEnd - window) + MessageHeader.BYTES);
-            int last = (int) Math.min(windowEnd - window - 1, bytes.length - MessageHeader.BYTES);
-            for (int at = last; at >= 0; at--) {
-                if (new MessageHeader(ByteBuffer.wrap(bytes, at, MessageHeader.BYTES)).isMessageAt(window + at)) {
-                    return window + at;
-                }
-            }
-            windowEnd = window;
-        }
-        return file;
+        return MessageSearch.lastBeginning(log::read, file, offset).orElse(file);
     }
 }

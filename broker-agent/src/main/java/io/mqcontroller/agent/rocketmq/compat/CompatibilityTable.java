@@ -198,6 +198,7 @@ public final class CompatibilityTable {
             constant(REQUESTS, "LOCK_BATCH_MQ", RequestCode.LOCK_BATCH_MQ),
             constant(REQUESTS, "UNLOCK_BATCH_MQ", RequestCode.UNLOCK_BATCH_MQ),
             constant(REQUESTS, "GET_ALL_CONSUMER_OFFSET", RequestCode.GET_ALL_CONSUMER_OFFSET),
+            constant(REQUESTS, "GET_BROKER_CONFIG", RequestCode.GET_BROKER_CONFIG),
             constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
             constant(REQUESTS, "GET_BROKER_RUNTIME_INFO", RequestCode.GET_BROKER_RUNTIME_INFO),
             constant(REQUESTS, "VIEW_MESSAGE_BY_ID", RequestCode.VIEW_MESSAGE_BY_ID),
@@ -248,6 +249,7 @@ public final class CompatibilityTable {
             mentions(STORE_CONFIG, "the key", "timerRocksDBEnable", "transRocksDBEnable")
                     .onlyWith(Trait.TIMERS_AND_TRANSACTIONS_IN_ROCKSDB),
             mentions("broker/processor/AdminBrokerProcessor", "the runtime value", "brokerActive"),
+            mentions(STORE_CONFIG, "the key", "mappedFileSizeCommitLog"),
             mentions(STORE, "the runtime value", "commitLogMinOffset"),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),

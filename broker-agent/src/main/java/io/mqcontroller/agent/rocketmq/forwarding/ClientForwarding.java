@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
@@ -21,6 +22,7 @@ public final class ClientForwarding implements WriteHolder {
     private final Masters masters;
     private final long relayMs;
     private final SendRelay atStop;
+    private final HeldOffsetQueries offsetQueries;
     private volatile Optional<SendRelay> atSwitchover = Optional.empty();
     /** Belongs to the thread that stops the broker. */
     private Optional<Thread> relayingAtStop = Optional.empty();
@@ -44,6 +46,12 @@ public final class ClientForwarding implements WriteHolder {
         this.masters = masters;
         this.relayMs = relayMs;
         atStop = new SendRelay(client, masters.other(), SendRelay.Limits.DEFAULT);
+        offsetQueries =
+                new HeldOffsetQueries(client, masters::current, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    public HeldOffsetQueries offsetQueries() {
+        return offsetQueries;
     }
 
     @Override
@@ -91,7 +99,8 @@ public final class ClientForwarding implements WriteHolder {
             closeStore.run();
             return;
         }
-        ExecutorService forwarding = ClientRequests.forwardAll(ports, new ConsumerRelay(client, masters.other()));
+        ExecutorService forwarding =
+                ClientRequests.forwardAll(ports, new ConsumerRelay(client, masters.other(), offsetQueries));
         try {
             closeStore.run();
             relayingAtStop.get().join();

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
@@ -42,17 +43,25 @@ public final class ClientRequests {
      * @param writes puts one before RocketMQ's
      * @param offsets likewise
      * @param reads likewise
+     * @param startingPoints likewise
      */
     public static void take(
             RemotingServer server,
             NettyRequestProcessor sends,
             UnaryOperator<NettyRequestProcessor> writes,
             UnaryOperator<NettyRequestProcessor> offsets,
-            UnaryOperator<NettyRequestProcessor> reads) {
+            UnaryOperator<NettyRequestProcessor> reads,
+            UnaryOperator<NettyRequestProcessor> startingPoints) {
         replace(server, SEND_CODES, stock -> sends, UnaryOperator.identity());
         replace(server, OTHER_WRITE_CODES, writes, UnaryOperator.identity());
         replace(server, OffsetRequestProcessor.CODES, offsets, UnaryOperator.identity());
         replace(server, ReadRequestProcessor.CODES, reads, UnaryOperator.identity());
+        Pair<NettyRequestProcessor, ExecutorService> admin = server.getDefaultProcessorPair();
+        for (int code : HeldOffsetQueries.STARTING_POINT_CODES) {
+            Pair<NettyRequestProcessor, ExecutorService> stock =
+                    Objects.requireNonNullElse(server.getProcessorPair(code), admin);
+            server.registerProcessor(code, startingPoints.apply(stock.getObject1()), stock.getObject2());
+        }
     }
 
     private static void replace(

@@ -35,10 +35,13 @@ public final class ConsumerRelay implements NettyRequestProcessor {
 
     private final Supplier<RemotingClient> client;
     private final Supplier<Optional<String>> successor;
+    private final HeldOffsetQueries offsetQueries;
     private volatile Optional<String> master = Optional.empty();
 
     /** @param successor address of the master that clients are told of now, if it is another broker; may block */
-    public ConsumerRelay(Supplier<RemotingClient> client, Supplier<Optional<String>> successor) {
+    public ConsumerRelay(
+            Supplier<RemotingClient> client, Supplier<Optional<String>> successor, HeldOffsetQueries offsetQueries) {
+        this.offsetQueries = offsetQueries;
         this.client = client;
         this.successor = successor;
     }
@@ -46,6 +49,10 @@ public final class ConsumerRelay implements NettyRequestProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
             throws InterruptedException {
+        Optional<RemotingCommand> rejection = offsetQueries.rejection(request);
+        if (rejection.isPresent()) {
+            return rejection.get();
+        }
         Optional<String> target = master.isPresent() ? master : successor.get();
         master = target;
         boolean sent = target.isPresent()
@@ -61,7 +68,7 @@ public final class ConsumerRelay implements NettyRequestProcessor {
     private void tryLater(ChannelHandlerContext ctx, RemotingCommand request) {
         master = Optional.empty();
         if (request.getCode() == RequestCode.QUERY_CONSUMER_OFFSET) {
-            // Never refused, for the reason that OffsetRequestProcessor gives.
+            offsetQueries.hold(ctx, request);
             return;
         }
         SendRelay.answer(

@@ -21,8 +21,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  * a new master every 30 s. Offsets that they commit until then would stay in the tables of a slave, and the next
  * consumer of the group would begin before them.
  *
- * <p>A question that only stale offsets could answer gets no answer, and the consumer asks again. A refusal would not do:
- * RocketMQ's client 4.9.7 takes it for "no offset", and skips to the end of the queue.
+ * <p>A query that only stale offsets could answer goes to {@link HeldOffsetQueries}.
  *
  * @param processor RocketMQ's own
  * @param sends keeps offsets that are committed while the role is given away, for the next master
@@ -33,6 +32,7 @@ public record OffsetRequestProcessor(
         NettyRequestProcessor processor,
         WritesInProgress writes,
         WriteHolder sends,
+        HeldOffsetQueries queries,
         Supplier<Optional<FollowedMaster>> following,
         BooleanSupplier stale,
         Supplier<RemotingClient> client)
@@ -71,9 +71,13 @@ public record OffsetRequestProcessor(
         }
     }
 
-    /** Null: no answer. */
+    /** Null: the query is held. */
     private RemotingCommand byOwnTable(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
-        return needsMaster(request) ? null : processor.processRequest(ctx, request);
+        if (needsMaster(request)) {
+            queries.hold(ctx, request);
+            return null;
+        }
+        return processor.processRequest(ctx, request);
     }
 
     private boolean needsMaster(RemotingCommand request) {

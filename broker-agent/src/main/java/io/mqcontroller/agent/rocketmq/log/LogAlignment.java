@@ -5,11 +5,15 @@ import io.mqcontroller.agent.core.EpochHistory.Start;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Plans how a slave's log is cut so that it agrees with its master's. RocketMQ goes by epochs alone. That is not enough
  * for logs from before there were controllers, which have none; and up to 5.3.3 a slave may not have heard of an epoch
  * under which it holds everything. Where epochs don't settle it, messages are compared.
+ *
+ * <p>Equal epochs do not prove a common history either: each group begins with epoch 1 at offset 0. So the last message that the
+ * epochs call common must match too.
  */
 public final class LogAlignment {
     private static final long NOT_PROVEN = -1;
@@ -52,8 +56,43 @@ public final class LogAlignment {
      *     this log has: before there is another master they must not be cut off
      */
     public Optional<Plan> plan() throws IOException, InterruptedException, ImpossibleException {
-        Plan plan = planAgainstLog();
-        return master.leads() ? Optional.of(plan) : Optional.empty();
+        try {
+            requireSameFileSize();
+            Plan plan = planAgainstLog();
+            return master.leads() ? Optional.of(plan) : Optional.empty();
+        } catch (ImpossibleException e) {
+            if (master.leads()) {
+                throw e;
+            }
+            // The other broker's log counts for nothing, so it must not make this replica unfit.
+            return Optional.empty();
+        }
+    }
+
+    /** The log marks the end of each file, and a broker cannot read beyond a mark that lies within one of its own files. */
+    private void requireSameFileSize() throws IOException, InterruptedException, ImpossibleException {
+        long wanted = master.fileSize();
+        if (wanted != mine.fileSize()) {
+            throw new ImpossibleException(
+                    "its mappedFileSizeCommitLog is " + mine.fileSize() + ", and its master's is " + wanted
+                            + "; write mappedFileSizeCommitLog=" + wanted + " into its broker.conf"
+                            + (mine.end() > 0
+                                    ? ", and restart it with a new storePathRootDir that has its brokerIdentity"
+                                    : " and restart it"));
+        }
+    }
+
+    /** Nothing is truncated for a mismatch: only an operator can know which of the two logs is the group's. */
+    private void requireCommonHistory(long commonEnd) throws IOException, InterruptedException, ImpossibleException {
+        OptionalLong last = mine.lastIntactMessage(commonEnd);
+        // The master's file may expire meanwhile, so its beginning is read last.
+        if (last.isPresent() && !isCommon(last.getAsLong()) && last.getAsLong() >= master.begin()) {
+            throw new ImpossibleException(
+                    "its commit log has another history than its master's: their epochs agree, but the"
+                            + " messages at offset " + last.getAsLong()
+                            + " differ. If its store comes from another group or from a wrong"
+                            + " backup, restart it with a new storePathRootDir that has its brokerIdentity, and keep the old store");
+        }
     }
 
     private Plan planAgainstLog() throws IOException, InterruptedException, ImpossibleException {
@@ -65,6 +104,9 @@ public final class LogAlignment {
         boolean goesOn = end > 0 && (end >= theirs.end() || master.begin() <= end);
         boolean known = proven && agreed.get().offset() >= end;
         long sameUntil = proven ? Math.min(agreed.get().offset(), mine.surelyWholeUntil()) : NOT_PROVEN;
+        if (sameUntil > 0) {
+            requireCommonHistory(sameUntil);
+        }
         if (goesOn && sameUntil >= end) {
             return new Plan(end, end, myEpochs, true);
         }

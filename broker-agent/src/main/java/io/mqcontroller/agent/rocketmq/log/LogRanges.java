@@ -1,14 +1,19 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 
 /** Reads ranges of a broker's own commit log, byte by byte as they are stored. */
 public final class LogRanges implements OwnLog {
+    /** Several of the largest messages that RocketMQ takes by default. */
+    private static final long MAX_SEARCHED_BYTES = 32 << 20;
+
     private final DefaultMessageStore store;
 
     public LogRanges(DefaultMessageStore store) {
@@ -121,6 +126,20 @@ public final class LogRanges implements OwnLog {
             offset += size;
         }
         return end;
+    }
+
+    @Override
+    public OptionalLong lastIntactMessage(long end) throws IOException, InterruptedException {
+        long lowest = Math.max(begin(), end - MAX_SEARCHED_BYTES);
+        OptionalLong found = MessageSearch.lastBeginning(this::read, lowest, end - 1);
+        while (found.isPresent()) {
+            long size = LogTail.sizeAt(store.getCommitLog(), found.getAsLong(), true);
+            if (size > 0 && found.getAsLong() + size <= end) {
+                break;
+            }
+            found = MessageSearch.lastBeginning(this::read, lowest, found.getAsLong() - 1);
+        }
+        return found;
     }
 
     @Override

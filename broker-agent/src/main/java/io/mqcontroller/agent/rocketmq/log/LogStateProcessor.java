@@ -10,7 +10,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.KVTable;
 
 /**
- * Tells other replicas' agents whether this broker is master, and where its log begins. RocketMQ's own answer has both
+ * Tells other replicas' agents whether this broker is master, where its log begins, and the size of its files. RocketMQ's own answer has the first two
  * among much else, for which it counts all delayed messages: that takes a tenth of a second, and over a second soon
  * after a start, and no slave copies before it has it.
  */
@@ -19,6 +19,7 @@ public final class LogStateProcessor implements NettyRequestProcessor {
     static final String LEADS = "brokerActive";
 
     static final String BEGIN = "commitLogMinOffset";
+    static final String FILE_SIZE = "mappedFileSizeCommitLog";
 
     private final BooleanSupplier leads;
     private final LogRanges log;
@@ -31,8 +32,13 @@ public final class LogStateProcessor implements NettyRequestProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
         KVTable state = new KVTable();
-        state.setTable(new HashMap<>(
-                Map.of(LEADS, Boolean.toString(leads.getAsBoolean()), BEGIN, Long.toString(log.begin()))));
+        state.setTable(new HashMap<>(Map.of(
+                LEADS,
+                Boolean.toString(leads.getAsBoolean()),
+                BEGIN,
+                Long.toString(log.begin()),
+                FILE_SIZE,
+                Long.toString(log.fileSize()))));
         RemotingCommand answer = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
         answer.setBody(state.encode());
         return answer;

@@ -21,6 +21,9 @@ public interface MasterLog {
     /** The first offset that exists. */
     long begin() throws IOException, InterruptedException;
 
+    /** Its {@code mappedFileSizeCommitLog}. */
+    long fileSize() throws IOException, InterruptedException;
+
     /** Whether these bytes, a whole message, stand there. */
     boolean holds(long offset, byte[] message) throws IOException, InterruptedException;
 }

@@ -1,5 +1,8 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import java.io.IOException;
+import java.util.OptionalLong;
+
 /** The commit log of a slave, for the comparison with its master's. */
 interface OwnLog {
     /** The first offset that exists. */
@@ -17,6 +20,9 @@ interface OwnLog {
 
     /** The message that begins there; the header where the rest of a file is empty; nothing if it can't be read. */
     byte[] messageAt(long offset);
+
+    /** Where the last intact message begins that ends at or before this offset; empty if none is near it. */
+    OptionalLong lastIntactMessage(long end) throws IOException, InterruptedException;
 
     /** Where the last message begins, if its end may never have been written; else where the log ends. */
     long surelyWholeUntil();

@@ -2,13 +2,17 @@ package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -26,12 +30,14 @@ import org.apache.rocketmq.remoting.protocol.header.ViewMessageRequestHeader;
  */
 public final class ReplicaLog implements MasterLog {
     private final RemotingClient client;
+    private final GroupIdentity group;
     private final String address;
     private final long timeoutMs;
 
     /** @param address the replica's port for clients */
-    public ReplicaLog(RemotingClient client, String address, long timeoutMs) {
+    public ReplicaLog(RemotingClient client, GroupIdentity group, String address, long timeoutMs) {
         this.client = client;
+        this.group = group;
         this.address = address;
         this.timeoutMs = timeoutMs;
     }
@@ -57,6 +63,11 @@ public final class ReplicaLog implements MasterLog {
         EpochEntryCache found = RemotingSerializable.decode(
                 ask(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_EPOCH_CACHE, null)),
                 EpochEntryCache.class);
+        GroupIdentity theirs = new GroupIdentity(found.getClusterName(), found.getBrokerName());
+        if (!theirs.equals(group)) {
+            throw new RefusedException(
+                    address + " belongs to the group " + theirs + ", not to " + group, ResponseCode.SYSTEM_ERROR);
+        }
         List<EpochHistory.Start> starts = found.getEpochList().stream()
                 .map(entry -> new EpochHistory.Start(entry.getEpoch(), entry.getStartOffset()))
                 .toList();
@@ -78,19 +89,45 @@ public final class ReplicaLog implements MasterLog {
         }
     }
 
-    private String state(String name) throws IOException, InterruptedException {
-        return RemotingSerializable.decode(state(), KVTable.class).getTable().get(name);
+    @Override
+    public long fileSize() throws IOException, InterruptedException {
+        String size =
+                askAgent().map(state -> state.get(LogStateProcessor.FILE_SIZE)).orElse(null);
+        if (size == null) {
+            Properties configuration = new Properties();
+            configuration.load(new ByteArrayInputStream(
+                    ask(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_CONFIG, null))));
+            size = configuration.getProperty(LogStateProcessor.FILE_SIZE, "");
+        }
+        try {
+            return Long.parseLong(size.strip());
+        } catch (NumberFormatException e) {
+            throw new IOException(address + " does not tell its " + LogStateProcessor.FILE_SIZE, e);
+        }
     }
 
-    private byte[] state() throws IOException, InterruptedException {
+    private String state(String name) throws IOException, InterruptedException {
+        Optional<Map<String, String>> ofAgent = askAgent();
+        return (ofAgent.isPresent()
+                        ? ofAgent.get()
+                        : table(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_RUNTIME_INFO, null)))
+                .get(name);
+    }
+
+    /** The state of the log; empty if the broker has no agent that tells it. */
+    private Optional<Map<String, String>> askAgent() throws IOException, InterruptedException {
         try {
-            return ask(RemotingCommand.createRequestCommand(AgentRequest.LOG_STATE.code(), null));
+            return Optional.of(table(group.request(AgentRequest.LOG_STATE.code())));
         } catch (RefusedException e) {
             if (!e.isUnknownRequest()) {
                 throw e;
             }
+            return Optional.empty();
         }
-        return ask(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_RUNTIME_INFO, null));
+    }
+
+    private Map<String, String> table(RemotingCommand request) throws IOException, InterruptedException {
+        return RemotingSerializable.decode(ask(request), KVTable.class).getTable();
     }
 
     /** The bytes from there on, at most {@code length}; fewer where its log ends or a file is missing. */
@@ -117,7 +154,14 @@ public final class ReplicaLog implements MasterLog {
     @Override
     public boolean holds(long offset, byte[] message) throws IOException, InterruptedException {
         try {
-            return Arrays.equals(message, read(offset, message.length));
+            for (int from = 0; from < message.length; from += LogRangeProcessor.MAX_BYTES) {
+                int to = Math.min(message.length, from + LogRangeProcessor.MAX_BYTES);
+                byte[] theirs = read(offset + from, to - from);
+                if (!Arrays.equals(message, from, to, theirs, 0, theirs.length)) {
+                    return false;
+                }
+            }
+            return true;
         } catch (RefusedException e) {
             if (!e.isUnknownRequest()) {
                 throw e;
@@ -142,8 +186,8 @@ public final class ReplicaLog implements MasterLog {
         }
     }
 
-    private static RemotingCommand range(Map<String, Long> fields) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.LOG_RANGE.code(), null);
+    private RemotingCommand range(Map<String, Long> fields) {
+        RemotingCommand request = group.request(AgentRequest.LOG_RANGE.code());
         fields.forEach((name, value) -> request.addExtField(name, Long.toString(value)));
         return request;
     }

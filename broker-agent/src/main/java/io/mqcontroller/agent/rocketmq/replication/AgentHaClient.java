@@ -150,7 +150,7 @@ class AgentHaClient extends WakeableHaClient {
         long end = store.getMaxPhyOffset();
         long keep =
                 epochs.agreesUntil(end, master).filter(store::isOffsetAligned).orElse(end);
-        StoreTruncation.cut(store, keep);
+        preparation.saveAndTruncate(keep);
     }
 
     /**

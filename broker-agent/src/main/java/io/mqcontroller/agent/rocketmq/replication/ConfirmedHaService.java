@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -72,6 +73,11 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** Describes, for people, what was cut off this replica's log, and where it is kept; empty: nothing is kept. */
     public Optional<String> cutOff() {
         return preparation.cutOff();
+    }
+
+    /** Exists once the store is loaded. */
+    public SavedRanges savedRanges() {
+        return preparation.saved();
     }
 
     /** Removes parts of the log that were cut off long ago. */

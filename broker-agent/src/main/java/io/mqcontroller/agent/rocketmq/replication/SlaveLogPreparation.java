@@ -1,14 +1,16 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment.ImpossibleException;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment.Plan;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
-import io.mqcontroller.agent.rocketmq.log.TruncatedTails;
+import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,13 +47,16 @@ public final class SlaveLogPreparation {
     private final EpochFileCache epochs;
     private final Function<String, MasterLog> masters;
     private final LogRanges log;
-    private final TruncatedTails tails;
+    private final SavedRanges saved;
     private volatile String problem = "";
     private String complaint = "";
     /** The last question got no answer at all. */
     private boolean unanswered;
     /** Since when the master replicates without answering. */
     private Optional<Instant> silentSince = Optional.empty();
+
+    /** What was saved last and is not truncated yet: a truncation that fails is repeated, but not the copy. */
+    private Optional<ByteRange> savedTail = Optional.empty();
 
     private String master;
     private FutureTask<Optional<Plan>> planning;
@@ -62,7 +67,7 @@ public final class SlaveLogPreparation {
         this.epochs = epochs;
         this.masters = masters;
         log = new LogRanges(store);
-        tails = new TruncatedTails(store);
+        saved = new SavedRanges(store);
     }
 
     /** Why this log can't be made to agree with the master's; empty when it can. */
@@ -72,12 +77,16 @@ public final class SlaveLogPreparation {
 
     /** Describes, for people, what was cut off this log, and where it is kept; empty: nothing is kept. */
     public Optional<String> cutOff() {
-        return tails.kept();
+        return saved.truncatedMessages();
+    }
+
+    SavedRanges saved() {
+        return saved;
     }
 
     /** Removes parts that were cut off longer ago than the store keeps messages. */
     public void removeExpiredTails() {
-        tails.removeExpired(Instant.now());
+        saved.removeExpired(Instant.now());
     }
 
     /** Whether copying may begin now. If not, call it again soon; what it found out before is used then. */
@@ -105,7 +114,7 @@ public final class SlaveLogPreparation {
             planning = null;
             complain(e.getCause());
             return false;
-        } catch (Exception e) {
+        } catch (RuntimeException e) {
             complain(e);
             return false;
         }
@@ -151,23 +160,17 @@ public final class SlaveLogPreparation {
     /**
      * The log is cut first: after a crash in between, epochs that begin behind its end are forgotten at the next start.
      */
-    private void carryOut(Plan plan) throws Exception {
+    private void carryOut(Plan plan) {
         if (plan.cuts()) {
             if (plan.known()) {
                 LOG.warn(
                         "agent: what follows the end of the log, {}, has expired on the master {}; copying begins anew",
                         plan.logEnd(),
                         master);
+                StoreTruncation.cut(store, plan.keep());
             } else {
-                LOG.warn(
-                        "agent: the log agrees with that of the master {} up to {} and ends there now; the rest, up to"
-                                + " {}, is kept in {}",
-                        master,
-                        plan.keep(),
-                        plan.logEnd(),
-                        tails.keep(plan.keep(), Instant.now()));
+                saveAndTruncate(plan.keep());
             }
-            StoreTruncation.cut(store, plan.keep());
             if (plan.keep() == 0) {
                 removeEmptyFile();
             }
@@ -179,6 +182,30 @@ public final class SlaveLogPreparation {
         }
     }
 
+    /** Truncates the log to where it agrees with the master's. What lies behind may be the only copy, and is saved first. */
+    void saveAndTruncate(long keep) {
+        Optional<ByteRange> tail = Optional.of(new ByteRange(keep, Math.max(keep, log.end())));
+        if (keep < log.end() && !tail.equals(savedTail)) {
+            try {
+                LOG.warn(
+                        "agent: the log agrees with that of the master {} up to {} and ends there now; the rest, up to"
+                                + " {}, is kept in {}",
+                        master,
+                        keep,
+                        log.end(),
+                        saved.saveTail(keep, Instant.now()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(
+                        "the end of its commit log, from offset " + keep
+                                + " on, must be truncated, and cannot be saved first: " + e,
+                        e);
+            }
+            savedTail = tail;
+        }
+        StoreTruncation.cut(store, keep);
+        savedTail = Optional.empty();
+    }
+
     /** RocketMQ would append to it, wherever the master's log begins. */
     private void removeEmptyFile() {
         while (store.getCommitLog().getMappedFileQueue().getLastMappedFile() != null) {
@@ -187,7 +214,9 @@ public final class SlaveLogPreparation {
     }
 
     private void complain(Throwable cause) {
-        String why = cause instanceof ImpossibleException || cause instanceof IOException
+        String why = cause instanceof ImpossibleException
+                        || cause instanceof IOException
+                        || cause instanceof UncheckedIOException
                 ? cause.getMessage()
                 : cause.toString();
         // While no master answers there is no log to agree with, and this replica may be elected.

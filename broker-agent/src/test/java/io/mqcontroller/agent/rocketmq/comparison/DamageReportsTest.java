@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +17,19 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what a master does about its slaves' reports of damage. */
 class DamageReportsTest {
-    private final List<ByteRange> ownDamage = new ArrayList<>();
-    private final DamageReports damageReports = new DamageReports("g", () -> Set.of(1L, 2L), ownDamage::add);
+    private static final GroupIdentity GROUP = new GroupIdentity("c", "g");
 
-    private RemotingCommand told(Map<String, String> fields) {
+    private final List<ByteRange> ownDamage = new ArrayList<>();
+    private final DamageReports damageReports = new DamageReports(GROUP, () -> Set.of(1L, 2L), ownDamage::add);
+
+    private RemotingCommand told(Map<String, String> fields) throws Exception {
         RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
         fields.forEach(request::addExtField);
-        return damageReports.processRequest(null, request);
+        return GROUP.guard(damageReports).processRequest(null, request);
     }
 
     @Test
-    void aSlaveIsDamagedUntilItSaysThatThisIsOver() {
+    void aSlaveIsDamagedUntilItSaysThatThisIsOver() throws Exception {
         RemotingCommand answer = told(Map.of("group", "g", "slave", "2", "damaged", "true"));
         assertEquals(ResponseCode.SUCCESS, answer.getCode());
         assertEquals("true", answer.getExtFields().get("inSync"));
@@ -37,17 +40,18 @@ class DamageReportsTest {
     }
 
     @Test
-    void whatASlaveFindsInTheMastersLogIsPassedOn() {
+    void whatASlaveFindsInTheMastersLogIsPassedOn() throws Exception {
         told(Map.of("group", "g", "slave", "3", "masterFrom", "4096", "masterTo", "8192"));
         assertEquals(List.of(new ByteRange(4_096, 8_192)), ownDamage);
         assertFalse(damageReports.isDamaged(3));
     }
 
     @Test
-    void whatMakesNoSenseIsRefusedAndChangesNothing() {
+    void whatMakesNoSenseIsRefusedAndChangesNothing() throws Exception {
         for (Map<String, String> fields : List.<Map<String, String>>of(
                 Map.of(),
                 Map.of("group", "other", "slave", "2", "damaged", "true"),
+                Map.of("cluster", "other", "group", "g", "slave", "2", "damaged", "true"),
                 Map.of("group", "g", "damaged", "true"),
                 Map.of("group", "g", "slave", "two", "damaged", "true"),
                 Map.of("group", "g", "slave", "2", "masterFrom", "9", "masterTo", "3"),

@@ -3,14 +3,17 @@ package io.mqcontroller.agent.rocketmq.comparison;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.core.comparison.RepairDecision;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,7 @@ class LogRepairTest {
     @TempDir
     private Path temporary;
 
+    private final List<byte[]> saved = new ArrayList<>();
     private LogOnDisk master;
     private LogOnDisk slave;
     private KnownChecksums known;
@@ -35,12 +39,20 @@ class LogRepairTest {
         return new LogDiff(slave, master, LogOnDisk.FILE_BYTES, known).in(slave.whole());
     }
 
+    private LogRepair repair() {
+        return new LogRepair(
+                slave,
+                slave.files,
+                known,
+                range -> saved.add(slave.read(range.from(), (int) (range.to() - range.from()))));
+    }
+
     private RepairDecision judge(ByteRange range) throws Exception {
-        return new LogRepair(slave, slave.files, known).judge(range, master);
+        return repair().judge(range, master);
     }
 
     private boolean copyAgain(ByteRange range) throws Exception {
-        return new LogRepair(slave, slave.files, known).copyAgain(range, List.of(master));
+        return repair().copyAgain(range, List.of(master));
     }
 
     private void assertEqualFiles() throws Exception {
@@ -110,8 +122,24 @@ class LogRepairTest {
         master.damage(9_000, (byte) 1, (byte) 2, (byte) 3);
         slave.damage(9_000, (byte) 4, (byte) 5, (byte) 6);
         ByteRange range = differences().get(0);
-        assertTrue(new LogRepair(slave, slave.files, known).copyAgain(range, List.of(master, other)));
+        assertTrue(repair().copyAgain(range, List.of(master, other)));
         assertArrayEquals(right, slave.read(8_192, 4_096));
+    }
+
+    @Test
+    void whatIsOverwrittenIsSavedFirstOrNotOverwritten() throws Exception {
+        master.damage(placeOfKey(), (byte) 'X');
+        ByteRange range = differences().get(0);
+        byte[] right = slave.read(range.from(), (int) (range.to() - range.from()));
+        LogRepair withFullDisk = new LogRepair(slave, slave.files, known, any -> {
+            throw new IOException("no space left");
+        });
+
+        assertThrows(IOException.class, () -> withFullDisk.copyAgain(range, List.of(master)));
+        assertTrue(copyAgain(range));
+
+        assertEquals(1, saved.size());
+        assertArrayEquals(right, saved.get(0));
     }
 
     /** Of a key, which RocketMQ's checksum does not cover. */

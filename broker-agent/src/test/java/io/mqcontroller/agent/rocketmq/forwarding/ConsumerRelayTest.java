@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -15,8 +16,9 @@ class ConsumerRelayTest {
 
     private final FakeClients clients = new FakeClients();
     private final FakeMaster next = new FakeMaster(MASTER);
-    private Optional<String> successor = Optional.of(MASTER);
-    private final ConsumerRelay relay = new ConsumerRelay(next::client, () -> successor);
+    private volatile Optional<String> successor = Optional.of(MASTER);
+    private final ConsumerRelay relay = new ConsumerRelay(
+            next::client, () -> successor, new HeldOffsetQueries(next::client, () -> successor, () -> 0));
 
     @Test
     void theNewMasterAnswersAConsumerThatStillAsksTheOldOne() throws InterruptedException {
@@ -43,11 +45,18 @@ class ConsumerRelayTest {
     }
 
     @Test
-    void aQuestionForAnOffsetIsNeverRefused() throws InterruptedException {
+    void aQuestionForAnOffsetWaitsForTheNextMaster() throws InterruptedException {
         successor = Optional.empty();
         relay.processRequest(
                 clients.context(), RemotingCommand.createRequestCommand(RequestCode.QUERY_CONSUMER_OFFSET, null));
         assertEquals(List.of(), codes());
+
+        successor = Optional.of(MASTER);
+        await().until(this::codes, List.of(ResponseCode.SUCCESS)::equals);
+        RemotingCommand queueEnd = RemotingCommand.createRequestCommand(RequestCode.GET_MAX_OFFSET, null);
+        assertEquals(
+                ResponseCode.SYSTEM_BUSY,
+                relay.processRequest(clients.context(), queueEnd).getCode());
     }
 
     private List<Integer> codes() {

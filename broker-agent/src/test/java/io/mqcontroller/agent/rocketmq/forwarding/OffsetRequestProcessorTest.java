@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -9,6 +10,7 @@ import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -28,8 +30,11 @@ class OffsetRequestProcessorTest {
             new SendRelay(next::client, Optional::empty, new SendRelay.Limits(LONG_MS, LONG_MS, 10));
     private Optional<FollowedMaster> following = Optional.empty();
     private boolean stale;
+    private volatile Optional<String> master = Optional.empty();
+    private volatile long nowMs;
+    private final HeldOffsetQueries held = new HeldOffsetQueries(next::client, () -> master, () -> nowMs);
     private final OffsetRequestProcessor offsets = new OffsetRequestProcessor(
-            new Table(), new WritesInProgress(permit), relay::take, () -> following, () -> stale, next::client);
+            new Table(), new WritesInProgress(permit), relay::take, held, () -> following, () -> stale, next::client);
 
     /** RocketMQ's processor, which writes to this broker's own table. */
     private final class Table implements NettyRequestProcessor {
@@ -100,8 +105,10 @@ class OffsetRequestProcessorTest {
         assertNull(offsets.processRequest(clients.context(), question()));
         assertEquals(0, clients.answers.size());
 
-        assertNull(offsets.processRequest(clients.context(), question()));
-        assertEquals(ResponseCode.SUCCESS, clients.answers.remove().getCode());
+        master = Optional.of(MASTER);
+        assertEquals(
+                ResponseCode.SUCCESS,
+                await().until(clients.answers::poll, Objects::nonNull).getCode());
         assertEquals(List.of(), ownTable);
     }
 
@@ -111,6 +118,36 @@ class OffsetRequestProcessorTest {
         assertNull(offsets.processRequest(clients.context(), question()));
         assertEquals(0, clients.answers.size());
         assertEquals(List.of(), ownTable);
+    }
+
+    /** The C++ client takes a timeout for "no offset", and asks where the queue ends. */
+    @Test
+    void aConsumerThatGotNoOffsetIsNotToldWhereItsQueueEnds() throws Exception {
+        stale = true;
+        StartingPointProcessor ends = new StartingPointProcessor(new Table(), held);
+        assertNull(offsets.processRequest(clients.context(), ofQueue(RequestCode.QUERY_CONSUMER_OFFSET, 1)));
+
+        nowMs = HeldOffsetQueries.HELD_MS;
+        for (int code : HeldOffsetQueries.STARTING_POINT_CODES) {
+            assertEquals(
+                    ResponseCode.SYSTEM_BUSY,
+                    ends.processRequest(null, ofQueue(code, 1)).getCode());
+            assertEquals(
+                    ResponseCode.SUCCESS,
+                    ends.processRequest(null, ofQueue(code, 2)).getCode());
+        }
+        nowMs = HeldOffsetQueries.STARTING_POINT_REJECTED_MS;
+        assertEquals(
+                ResponseCode.SUCCESS,
+                ends.processRequest(null, ofQueue(RequestCode.GET_MAX_OFFSET, 1))
+                        .getCode());
+    }
+
+    private static RemotingCommand ofQueue(int code, int queue) {
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        request.addExtField("topic", "orders");
+        request.addExtField("queueId", Integer.toString(queue));
+        return request;
     }
 
     private static RemotingCommand question() {

@@ -35,6 +35,20 @@ class LogAlignmentTest {
                 "who was elected had messages, too");
     }
 
+    /** Each group begins with epoch 1 at offset 0. */
+    @Test
+    void equalEpochsWithOtherMessagesAreNeitherAcceptedNorTruncated() {
+        assertEquals(Optional.empty(), SLAVE.alignedWith(new NumberLog(0, List.of(7L, 8L, 9L, 10L), EPOCHS, true)));
+        assertEquals(Optional.empty(), SLAVE.alignedWith(new NumberLog(0, List.of(1L, 2L, 9L, 10L), EPOCHS, true)));
+        assertEquals(Optional.empty(), SLAVE.alignedWith(new NumberLog(0, List.of(7L), EPOCHS, true)));
+    }
+
+    @Test
+    void aLastCommonMessageThatHasExpiredOnTheMasterIsNoMismatch() {
+        NumberLog master = new NumberLog(3, List.of(0L, 0L, 0L, 4L), EPOCHS, true);
+        assertEquals(Optional.of(new Aligned(3, EPOCHS)), SLAVE.alignedWith(master));
+    }
+
     @Test
     void cutsWhatTheMasterDoesNotHave() {
         NumberLog master = new NumberLog(0, List.of(1L, 2L, 4L), List.of(new Start(1, 0), new Start(2, 2)), true);

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A model of a commit log at one moment, in which each message is a number and takes up one byte, so that the
@@ -52,6 +53,11 @@ public record NumberLog(long begin, List<Long> messages, List<Start> starts, boo
     @Override
     public long surelyWholeUntil() {
         return end();
+    }
+
+    @Override
+    public OptionalLong lastIntactMessage(long until) {
+        return exists(until - 1) ? OptionalLong.of(until - 1) : OptionalLong.empty();
     }
 
     @Override

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.body.EpochEntryCache;
 import org.apache.rocketmq.remoting.protocol.body.KVTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,12 +57,26 @@ class ReplicaLogTest {
         assertThrows(ReplicaLog.RefusedException.class, () -> log.holds(0, new byte[1]));
     }
 
+    @Test
+    void theFileSizeOfABrokerWithoutAnAgentIsReadFromItsConfiguration() throws Exception {
+        assertEquals(
+                1 << 20, logOfBrokerThatKnows(RequestCode.GET_BROKER_CONFIG).fileSize());
+    }
+
+    @Test
+    void theEpochsOfAnotherGroupAreRejected() {
+        ReplicaLog log = logOfBrokerThatKnows(RequestCode.GET_BROKER_EPOCH_CACHE);
+        assertEquals(
+                "127.0.0.1:10911 belongs to the group c/b, not to c/a",
+                assertThrows(ReplicaLog.RefusedException.class, log::epochs).getMessage());
+    }
+
     private ReplicaLog logOfBrokerThatKnows(int code) {
         RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
                 ReplicaLogTest.class.getClassLoader(),
                 new Class<?>[] {RemotingClient.class},
                 (proxy, method, arguments) -> answer(code, (RemotingCommand) arguments[1]));
-        return new ReplicaLog(client, "127.0.0.1:10911", 1_000);
+        return new ReplicaLog(client, new GroupIdentity("c", "a"), "127.0.0.1:10911", 1_000);
     }
 
     private RemotingCommand answer(int known, RemotingCommand request) {
@@ -70,7 +87,13 @@ class ReplicaLogTest {
         KVTable state = new KVTable();
         state.setTable(new HashMap<>(Map.of("brokerActive", "true", "commitLogMinOffset", "4096")));
         RemotingCommand answer = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-        answer.setBody(state.encode());
+        answer.setBody(
+                switch (known) {
+                    case RequestCode.GET_BROKER_CONFIG ->
+                        "brokerName=a\nmappedFileSizeCommitLog=1048576\n".getBytes(StandardCharsets.UTF_8);
+                    case RequestCode.GET_BROKER_EPOCH_CACHE -> new EpochEntryCache("c", "b", 0, List.of(), 0).encode();
+                    default -> state.encode();
+                });
         return answer;
     }
 }

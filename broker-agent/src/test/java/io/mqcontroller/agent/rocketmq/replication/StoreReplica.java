@@ -324,6 +324,11 @@ public final class StoreReplica implements AutoCloseable {
             }
 
             @Override
+            public long fileSize() {
+                return ranges().fileSize();
+            }
+
+            @Override
             public boolean holds(long offset, byte[] message) {
                 return Arrays.equals(message, ranges().read(offset, message.length));
             }

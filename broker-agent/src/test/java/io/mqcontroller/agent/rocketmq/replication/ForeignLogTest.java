@@ -1,0 +1,80 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests slaves whose epochs agree with their master's, and whose logs may not. */
+@Tag("stores")
+class ForeignLogTest extends StoreScenario {
+    private StoreReplica master;
+    private StoreReplica slave;
+
+    @BeforeEach
+    void open() throws Exception {
+        master = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        slave = new StoreReplica(folder.resolve("2"), 2, replicas).open();
+        master.lead(1, Set.of(1L));
+        master.write("group a ", 50);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group b ", "another group, with longer messages "})
+    void theLogOfAnotherGroupIsRejectedAndStaysAsItIs(String body) throws Exception {
+        slave.lead(1, Set.of(2L));
+        slave.write(body, 45);
+        long end = slave.ranges().end();
+
+        slave.follow(master, 1);
+
+        assertTrue(awaitProblem().contains("has another history"), slave::toString);
+        assertEquals(end, slave.ranges().end());
+        assertFalse(Files.exists(folder.resolve("2/cut-off")));
+    }
+
+    @Test
+    void anotherFileSizeIsRejectedWithTheValueToWrite() throws Exception {
+        slave.store().getMessageStoreConfig().setMappedFileSizeCommitLog(2 * StoreReplica.FILE_BYTES);
+
+        slave.follow(master, 1);
+
+        assertTrue(
+                awaitProblem().contains("write mappedFileSizeCommitLog=" + StoreReplica.FILE_BYTES), slave::toString);
+        assertEquals(0, slave.ranges().end());
+    }
+
+    /** The comparison of logs repairs it later. */
+    @Test
+    void aCorruptLastMessageIsNoOtherHistory() throws Exception {
+        slave.follow(master, 1);
+        slave.awaitAllOf(master);
+        slave.awaitAllReadable();
+        slave.disconnect();
+        slave.zeroFrom(slave.ranges().end() - 8);
+        master.write("later", 3);
+
+        slave.follow(master, 1);
+
+        slave.awaitAllOf(master);
+    }
+
+    private String awaitProblem() {
+        return StoreReplica.within("the slave names a problem")
+                .until(
+                        () -> {
+                            slave.roles().connectNow();
+                            return slave.replication().logProblem();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+}

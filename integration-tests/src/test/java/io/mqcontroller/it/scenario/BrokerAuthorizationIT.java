@@ -20,6 +20,8 @@ class BrokerAuthorizationIT {
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
+                // Or the companion of a killed broker would keep the port from an unmodified successor.
+                .brokerKey("relaySendsAtStopMillis", "0")
                 .brokerKey("authenticationEnabled", "true")
                 .brokerKey("authorizationEnabled", "true")
                 .brokerKey(

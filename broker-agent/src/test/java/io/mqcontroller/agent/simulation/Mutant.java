@@ -85,6 +85,12 @@ enum Mutant {
         BrokerLog.EpochRule epochRule() {
             return BrokerLog.EpochRule.ROCKETMQ;
         }
+
+        /** The slave finds that its last common message differs, and never joins. */
+        @Override
+        boolean showsByStandstill() {
+            return true;
+        }
     },
     SHORT_EPOCH_NOT_HEARD_OF {
         @Override

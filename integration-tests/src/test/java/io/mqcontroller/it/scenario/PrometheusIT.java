@@ -129,6 +129,9 @@ class PrometheusIT extends ClusterScenario {
             browser.click(switchOver);
             browser.click("dialog button.main");
             cluster.await("it is done", 60, () -> rowOf(browser), row -> row.contains(" " + before + " · "));
+            // The page shows the election before the new master accepts writes, which ends the switchover.
+            cluster.await("the dialog has closed", 60, () -> browser.text("dialog[open]")
+                    .isEmpty());
             browser.press("Escape");
             assertEquals("grid", browser.evaluate("document.activeElement.id"));
             assertEquals(List.of(), browser.complaints());

@@ -15,6 +15,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
@@ -95,8 +96,9 @@ final class AgentAssembly {
                 this::checkSlavesSoon,
                 master -> new ReplicaLog(client(), GroupIdentity.of(names), master, REPLICA_LOG_TIMEOUT_MS),
                 this::isInSyncStateSet);
-        StoreSetup.apply(store, replication);
-        tables = new BrokerTables(broker, this::isMaster);
+        tables = new BrokerTables(
+                broker, this::isMaster, () -> ReplicatedQueues.of(store).compareNow());
+        StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         roles = new StoreRoleSwitch(
                 store, replication, new BrokerRoleSteps(broker, writes, services, tables, virtualIp, smallFiles));
         health = StoreHealth.of(store);

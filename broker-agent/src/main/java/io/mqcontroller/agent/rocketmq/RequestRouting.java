@@ -18,6 +18,7 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
@@ -64,6 +65,15 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
                 new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS),
                 BrokerAgent.daemons("mqagent-log-reader"));
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
+        // Its own thread, because a switchover waits for these responses.
+        ExecutorService queueReader = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS),
+                BrokerAgent.daemons("mqagent-queue-reader"));
+        ReplicatedQueues queues = ReplicatedQueues.of(StoreInternals.innermost(broker.getMessageStore()));
         LogRanges log = new LogRanges(StoreInternals.innermost(broker.getMessageStore()));
         for (RemotingServer port : ports()) {
             port.registerProcessor(
@@ -71,6 +81,9 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
             port.registerProcessor(AgentRequest.LOG_RANGE.code(), group.guard(new LogRangeProcessor(log)), logReader);
             tables.serveAt(port);
             port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
+            port.registerProcessor(AgentRequest.QUEUE_STATES.code(), group.guard(queues), queueReader);
+            port.registerProcessor(AgentRequest.QUEUE_ENTRIES.code(), group.guard(queues), queueReader);
+
             port.registerProcessor(
                     AgentRequest.LOG_STATE.code(),
                     group.guard(new LogStateProcessor(broker::isSpecialServiceRunning, log)),

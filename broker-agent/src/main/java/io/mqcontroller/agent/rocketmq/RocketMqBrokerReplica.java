@@ -12,6 +12,7 @@ import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.MessageCount;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
@@ -43,6 +44,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final AgentStoreConfig storeConfig;
     private final ConfirmedHaService replication;
     private final StoreRoleSwitch roles;
+    private final ReplicatedQueues queues;
     private final StoreHealth health;
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
@@ -79,6 +81,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         storeConfig = (AgentStoreConfig) store.getMessageStoreConfig();
         replication = parts.replication();
         roles = parts.roles();
+        queues = ReplicatedQueues.of(store);
         health = parts.health();
         damageReports = parts.damageReports();
         comparer = parts.comparer();
@@ -123,7 +126,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             // until it is repaired.
             if (slave.getSlaveId() > 0
                     && slave.getCurrentState() == HAConnectionState.TRANSFER
-                    && !damageReports.isDamaged(slave.getSlaveId())) {
+                    && !damageReports.isDamaged(slave.getSlaveId())
+                    && !waitsForQueues(slave.getSlaveId())) {
                 long acked = slave.getSlaveAckOffset();
                 slaves.add(new SlaveProgress(
                         slave.getSlaveId(),
@@ -135,6 +139,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             }
         }
         return slaves;
+    }
+
+    /** A slave joins the SyncStateSet only after it has compared its queues: an unfit member is elected if there is no other. */
+    private boolean waitsForQueues(long slaveId) {
+        return queues.isComparing(slaveId) && !replication.getSyncStateSet().contains(slaveId);
     }
 
     /** Counts messages, but not at each call: slaves confirm much more often than their progress is asked for. */
@@ -214,6 +223,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         if (following != null && !tables.complete()) {
             return Optional.of(
                     "its topic and subscription tables are behind those of the master, or its consumer offsets");
+        }
+        Optional<String> queueProblem = queues.problem();
+        if (following != null && queueProblem.isPresent()) {
+            return queueProblem;
         }
         Optional<String> damage = comparer.flatMap(LogComparer::damage);
         if (following != null && damage.isPresent()) {

@@ -6,7 +6,9 @@ public enum AgentRequest {
     LOG_RANGE(19_002),
     METADATA_CHANGES(19_003),
     DAMAGE_REPORT(19_004),
-    LOG_STATE(19_005);
+    LOG_STATE(19_005),
+    QUEUE_STATES(19_010),
+    QUEUE_ENTRIES(19_011);
 
     private static final int FIRST_RESERVED = 19_000;
     private static final int LAST_RESERVED = 19_099;

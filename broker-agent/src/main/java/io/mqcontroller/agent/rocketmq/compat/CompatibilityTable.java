@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
@@ -49,6 +50,7 @@ public final class CompatibilityTable {
     private static final String SYSTEM_RESPONSES = "remoting/protocol/RemotingSysResponseCode";
     private static final String MESSAGE = "common/message/MessageDecoder";
     private static final String FLAGS = "common/sysflag/MessageSysFlag";
+    private static final String PROPERTIES = "common/message/MessageConst";
     private static final String NAMES = "common/MixAll";
     private static final String CONCURRENT_MAP = "Ljava/util/concurrent/ConcurrentHashMap;";
 
@@ -58,6 +60,11 @@ public final class CompatibilityTable {
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
         THREAD("common/ServiceThread", "thread", "Ljava/lang/Thread;"),
+        THREAD_STARTED("common/ServiceThread", "started", "Ljava/util/concurrent/atomic/AtomicBoolean;"),
+        QUEUE_DATABASE(
+                "store/queue/RocksDBConsumeQueueStore",
+                "rocksDBStorage",
+                type("store/rocksdb/ConsumeQueueRocksDBStorage")),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),
@@ -82,6 +89,7 @@ public final class CompatibilityTable {
                 type("common/ServiceThread")),
 
         REMOVE_OFFSETS(OFFSETS, "removeConsumerOffset", "(Ljava/lang/String;)V"),
+        PENDING_RESETS(OFFSETS, "resetOffsetTable", "Ljava/util/concurrent/ConcurrentMap;"),
         PUT_TOPIC("broker/topic/TopicConfigManager", "putTopicConfig", operator("common/TopicConfig")),
         PUT_GROUP(
                 "broker/subscription/SubscriptionGroupManager",
@@ -199,6 +207,7 @@ public final class CompatibilityTable {
             constant(REQUESTS, "UNLOCK_BATCH_MQ", RequestCode.UNLOCK_BATCH_MQ),
             constant(REQUESTS, "GET_ALL_CONSUMER_OFFSET", RequestCode.GET_ALL_CONSUMER_OFFSET),
             constant(REQUESTS, "GET_BROKER_CONFIG", RequestCode.GET_BROKER_CONFIG),
+            constant(REQUESTS, "GET_TOPIC_CONFIG", RequestCode.GET_TOPIC_CONFIG),
             constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
             constant(REQUESTS, "GET_BROKER_RUNTIME_INFO", RequestCode.GET_BROKER_RUNTIME_INFO),
             constant(REQUESTS, "VIEW_MESSAGE_BY_ID", RequestCode.VIEW_MESSAGE_BY_ID),
@@ -209,6 +218,7 @@ public final class CompatibilityTable {
             constant(SYSTEM_RESPONSES, "SYSTEM_BUSY", ResponseCode.SYSTEM_BUSY),
             constant(SYSTEM_RESPONSES, "REQUEST_CODE_NOT_SUPPORTED", ResponseCode.REQUEST_CODE_NOT_SUPPORTED),
             constant(RESPONSES, "NO_PERMISSION", ResponseCode.NO_PERMISSION),
+            constant(RESPONSES, "TOPIC_NOT_EXIST", ResponseCode.TOPIC_NOT_EXIST),
             constant(RESPONSES, "SERVICE_NOT_AVAILABLE", ResponseCode.SERVICE_NOT_AVAILABLE),
             constant(RESPONSES, "SLAVE_NOT_AVAILABLE", ResponseCode.SLAVE_NOT_AVAILABLE),
             constant(RESPONSES, "FLUSH_DISK_TIMEOUT", ResponseCode.FLUSH_DISK_TIMEOUT),
@@ -248,12 +258,15 @@ public final class CompatibilityTable {
                     .onlyWith(Trait.POP_PROGRESS_IN_ROCKSDB),
             mentions(STORE_CONFIG, "the key", "timerRocksDBEnable", "transRocksDBEnable")
                     .onlyWith(Trait.TIMERS_AND_TRANSACTIONS_IN_ROCKSDB),
+            mentions(STORE_CONFIG, "the key", "rocksdbCQDoubleWriteEnable").onlyWith(Trait.QUEUES_WRITTEN_TWICE),
             mentions("broker/processor/AdminBrokerProcessor", "the runtime value", "brokerActive"),
             mentions(STORE_CONFIG, "the key", "mappedFileSizeCommitLog"),
             mentions(STORE, "the runtime value", "commitLogMinOffset"),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),
+            constant(PROPERTIES, "PROPERTY_INNER_MULTI_DISPATCH", MessageConst.PROPERTY_INNER_MULTI_DISPATCH),
+            constant(PROPERTIES, "PROPERTY_INNER_MULTI_QUEUE_OFFSET", MessageConst.PROPERTY_INNER_MULTI_QUEUE_OFFSET),
             constant(OFFSETS, "TOPIC_GROUP_SEPARATOR", ConsumerOffsetManager.TOPIC_GROUP_SEPARATOR),
             constant(SERVER, "TLS_HANDLER_NAME", NettyRemotingServer.TLS_HANDLER_NAME),
             constant(

@@ -42,6 +42,23 @@ public final class DispatcherStop {
         StoreInternals.dispatchFrom(store, reached);
     }
 
+    /** Ends the thread and keeps its position. The caller must make it leave a log that keeps growing. */
+    public static void awaitEnd(DefaultMessageStore store) {
+        ServiceThread dispatcher = StoreInternals.dispatcher(store);
+        dispatcher.makeStop();
+        // Without a limit: no queue may be changed beside a thread that hangs on the disk.
+        while (isAlive(dispatcher)) {
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+
+    /** Undoes {@link #awaitEnd}. */
+    public static void startAgain(DefaultMessageStore store) {
+        ServiceThread dispatcher = StoreInternals.dispatcher(store);
+        StoreInternals.markNotStarted(dispatcher);
+        dispatcher.start();
+    }
+
     private static boolean isAlive(ServiceThread dispatcher) {
         Thread thread = StoreInternals.threadOf(dispatcher);
         return thread != null && thread.isAlive();

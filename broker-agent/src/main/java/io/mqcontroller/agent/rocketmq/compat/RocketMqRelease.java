@@ -27,6 +27,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         REJECTS_REQUESTS_WITHOUT_RESOURCE(Span.FROM, 5, 5, 1),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),
+        QUEUES_WRITTEN_TWICE(Span.FROM, 5, 3, 2),
         TIMERS_AND_TRANSACTIONS_IN_ROCKSDB(Span.FROM, 5, 4, 0);
 
         private enum Span {

@@ -11,6 +11,7 @@ import java.nio.channels.Selector;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
@@ -36,6 +37,8 @@ import org.apache.rocketmq.store.ha.io.AbstractHAReader;
 import org.apache.rocketmq.store.ha.io.HAWriter;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.queue.RocksDBConsumeQueueStore;
+import org.apache.rocketmq.store.rocksdb.ConsumeQueueRocksDBStorage;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /** Gives typed access to the hidden members of RocketMQ's broker, store and ports. Needed in all releases unless stated. */
@@ -130,6 +133,21 @@ public final class StoreInternals {
     /** Null: it was never started. */
     static Thread threadOf(ServiceThread service) {
         return (Thread) get(Hidden.THREAD, service);
+    }
+
+    /** Lets a service whose thread has ended be started again. */
+    static void markNotStarted(ServiceThread service) {
+        ((AtomicBoolean) get(Hidden.THREAD_STARTED, service)).set(false);
+    }
+
+    static ConsumeQueueRocksDBStorage databaseOf(RocksDBConsumeQueueStore queues) {
+        return (ConsumeQueueRocksDBStorage) get(Hidden.QUEUE_DATABASE, queues);
+    }
+
+    /** The offsets that an operator has reset and no consumer has fetched yet, by {@code topic@group} and queue. */
+    @SuppressWarnings("unchecked") // The generic type of the field.
+    public static Map<String, Map<Integer, Long>> pendingResets(ConsumerOffsetManager offsets) {
+        return (Map<String, Map<Integer, Long>>) get(Hidden.PENDING_RESETS, offsets);
     }
 
     /** What is due before this time is delivered immediately from now on, and not put into the wheel. */

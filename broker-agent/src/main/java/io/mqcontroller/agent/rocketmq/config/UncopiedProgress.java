@@ -31,6 +31,11 @@ final class UncopiedProgress {
                         + " where slaves don't get it: a failover may lose or repeat them. Set it to false");
             }
         }
+        if (Boolean.parseBoolean(inForce.getProperty("rocksdbCQDoubleWriteEnable"))) {
+            warnings.add(
+                    "rocksdbCQDoubleWriteEnable=true writes queues twice, and the agent does not keep both copies equal to the"
+                            + " master's: a failover may hide messages from consumers. Set it to false when the migration is complete");
+        }
         return warnings;
     }
 }

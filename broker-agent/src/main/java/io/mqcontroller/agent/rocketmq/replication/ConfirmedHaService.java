@@ -7,6 +7,7 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -149,6 +150,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** The store calls this when it closes, right before it waits for the thread that builds its queues. */
     @Override
     public void shutdown() {
+        ReplicatedQueues.of(getDefaultMessageStore()).close();
         super.shutdown();
         DispatcherStop.atConfirmOffset(getDefaultMessageStore());
     }

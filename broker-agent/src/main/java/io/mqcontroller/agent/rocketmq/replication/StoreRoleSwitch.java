@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.log.LogTail;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.rocketmq.common.MixAll;
@@ -24,6 +26,7 @@ public final class StoreRoleSwitch {
 
     private final DefaultMessageStore store;
     private final ConfirmedHaService replication;
+    private final ReplicatedQueues queues;
     private final Broker broker;
     /** On a master: the end of its log when its disk was last found to take writes. */
     private volatile long readableUntil = NOTHING_WRITTEN;
@@ -52,6 +55,7 @@ public final class StoreRoleSwitch {
         this.store = store;
         this.replication = replication;
         this.broker = broker;
+        queues = ReplicatedQueues.of(store);
     }
 
     /** The role of this store as master; null: it has none. */
@@ -64,7 +68,7 @@ public final class StoreRoleSwitch {
         return following;
     }
 
-    public void becomeMaster(MasterRole role) throws RocksDBException {
+    public void becomeMaster(MasterRole role) throws RocksDBException, IOException {
         replication.setLocalBrokerId(role.brokerId());
         replication.setSyncStateSet(role.syncStateSet());
         boolean wasMaster = leading != null;
@@ -72,8 +76,11 @@ public final class StoreRoleSwitch {
         if (wasMaster) {
             require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
         } else {
+            queues.leaveRole();
             broker.replicateMetadataFrom(Optional.empty());
+            queues.finishRebuild();
             require(replication.changeToMaster(role.epoch()), "master", role.epoch());
+            queues.lead();
             store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
             readableUntil = store.getMaxPhyOffset();
             broker.prepareMasterServices();
@@ -94,6 +101,7 @@ public final class StoreRoleSwitch {
                     "slave",
                     role.epoch());
         } else {
+            queues.leaveRole();
             // First: a write that has seen the permit must still wait for replicas, as on a master.
             broker.stopWriting();
             store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
@@ -106,6 +114,7 @@ public final class StoreRoleSwitch {
                     replication.changeToSlave(role.masterAddress(), role.epoch(), role.brokerId()),
                     "slave",
                     role.epoch());
+            queues.follow(role.masterAddress(), role.brokerId());
         }
         following = role;
         followHaAddress(role.masterHaAddress());

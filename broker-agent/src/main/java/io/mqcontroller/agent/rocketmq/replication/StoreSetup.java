@@ -3,15 +3,19 @@ package io.mqcontroller.agent.rocketmq.replication;
 import io.mqcontroller.agent.rocketmq.compat.QueueWriteAhead;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
+import io.mqcontroller.agent.rocketmq.queues.QueueHost;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Puts the agent's parts into a store that is not loaded yet. */
 public final class StoreSetup {
     private StoreSetup() {}
 
-    public static void apply(DefaultMessageStore store, ConfirmedHaService replication) {
+    public static void apply(DefaultMessageStore store, ConfirmedHaService replication, QueueHost host) {
         StoreInternals.replaceReplication(store, replication);
         QueueWriteAhead.addTo(store);
+        // Each goes to the front of the list, so the skipped message reaches the other two in the order of the log.
+        ReplicatedQueues.addTo(store, host);
         SkippedMessageDispatcher.addTo(store);
     }
 }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogEraser;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,10 @@ public final class StoreTruncation {
      * @param end where a message begins, or the log ends
      */
     public static void cut(DefaultMessageStore store, long end) {
+        ReplicatedQueues.of(store).truncate(end, () -> truncate(store, end));
+    }
+
+    private static void truncate(DefaultMessageStore store, long end) {
         try {
             if (end < store.getMaxPhyOffset()) {
                 shorten(store, end);

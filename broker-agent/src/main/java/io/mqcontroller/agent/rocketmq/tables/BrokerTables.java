@@ -4,6 +4,7 @@ import io.mqcontroller.agent.runtime.AgentRequest;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.RemotingServer;
 
@@ -12,10 +13,15 @@ public final class BrokerTables {
     private final BrokerController broker;
     private final ScheduledThreadPoolExecutor answers;
     private final ChangesServer server;
+    private final Supplier<BooleanSupplier> compareQueues;
     private volatile MetadataSync copy;
 
-    /** @param leads whether this broker is master */
-    public BrokerTables(BrokerController broker, BooleanSupplier leads) {
+    /**
+     * @param leads whether this broker is master
+     * @param compareQueues starts a comparison of a slave's queues with the master's; its result tells whether that has finished
+     */
+    public BrokerTables(BrokerController broker, BooleanSupplier leads, Supplier<BooleanSupplier> compareQueues) {
+        this.compareQueues = compareQueues;
         this.broker = broker;
         answers = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "mqagent-tables"));
         server = new ChangesServer(broker, leads, answers);
@@ -38,9 +44,27 @@ public final class BrokerTables {
             copy.end();
         }
         broker.getSlaveSynchronize().setMasterAddr(masterAddress);
-        copy = masterAddress == null ? null : new MetadataSync(broker, masterAddress);
+        copy = masterAddress == null ? null : new MetadataSync(broker, masterAddress, compareQueues);
         if (copy != null) {
+            new OffsetTable(broker.getConsumerOffsetManager()).dropPendingResets();
             daemon(copy, "mqagent-copy-tables").start();
+        }
+    }
+
+    /** Makes a slave's configuration of a topic at least as new as the message at this position. Blocks for a bounded time. */
+    public void refreshTopic(String topic, long position) {
+        MetadataSync now = copy;
+        if (now != null) {
+            now.refreshTopic(topic, position);
+        }
+    }
+
+    /** Sets the offsets of all groups in a queue to 0. A slave then fetches its master's again, which may be newer than the rewind. */
+    public void rewindConsumers(String topic, int queue) {
+        new OffsetTable(broker.getConsumerOffsetManager()).rewind(topic, queue);
+        MetadataSync now = copy;
+        if (now != null) {
+            now.fetchAllOffsetsAgain();
         }
     }
 

@@ -63,7 +63,7 @@ final class ChangesServer implements NettyRequestProcessor {
         this.leads = leads;
         this.thread = thread;
         offsets = new OffsetChanges(
-                () -> broker.getConsumerOffsetManager().getOffsetTable(),
+                () -> OffsetViews.effective(broker.getConsumerOffsetManager()),
                 () -> ThreadLocalRandom.current().nextLong(),
                 MAX_PAGE_BYTES,
                 MAX_GONE);

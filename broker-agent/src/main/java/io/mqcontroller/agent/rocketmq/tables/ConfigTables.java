@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -11,7 +12,9 @@ import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.broker.topic.TopicQueueMappingManager;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.common.utils.QueueTypeUtils;
 import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.body.SubscriptionGroupWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
@@ -83,6 +86,19 @@ final class ConfigTables {
                     .retainAll(theirs.getTopicQueueMappingDetailMap().keySet());
             mappings.getDataVersion().assignNewOne(theirs.getMappingDataVersion());
             mappings.persist();
+        }
+    }
+
+    /** Leaves the version as it is, so the whole table is still copied. */
+    void takeTopic(TopicConfig theirs) {
+        TopicConfigManager topics = broker.getTopicConfigManager();
+        TopicConfig ours = topics.selectTopicConfig(theirs.getTopicName());
+        if (!theirs.equals(ours)) {
+            StoreInternals.putTopic(topics, theirs);
+            // RocketMQ loads a queue by the type that the stored table has.
+            if (QueueTypeUtils.getCQType(Optional.ofNullable(ours)) != QueueTypeUtils.getCQType(Optional.of(theirs))) {
+                topics.persist();
+            }
         }
     }
 

@@ -10,8 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -41,11 +45,21 @@ final class MetadataSync implements Runnable {
     private final ProgressTables progress;
     private final OptionalTables optional;
     private final LogBarrier barrier;
+    private final TopicRefresh topics;
+    private final Supplier<BooleanSupplier> compareQueues;
+    /** Counts the calls of {@link #fetchAllOffsetsAgain}. */
+    private final AtomicLong rewinds = new AtomicLong();
+
     private final Throttle fetchThrottle = new Throttle(1_000);
     private final Throttle configThrottle = new Throttle(1_000);
     private final Throttle delayThrottle = new Throttle(1_000);
     private final Throttle restThrottle = new Throttle(10_000);
 
+    private long rewindsFetched;
+    /** The hand-over for which the queues are compared. */
+    private long queuesAsOf;
+
+    private BooleanSupplier queuesCompared = () -> true;
     private boolean hasAgent = true;
     private Revision known = Revision.NONE;
 
@@ -75,13 +89,15 @@ final class MetadataSync implements Runnable {
     private volatile boolean answered;
     private volatile boolean ended;
 
-    MetadataSync(BrokerController broker, String address) {
+    MetadataSync(BrokerController broker, String address, Supplier<BooleanSupplier> compareQueues) {
         this.broker = broker;
+        this.compareQueues = compareQueues;
         master = new MasterClient(broker, address);
         offsets = new OffsetTable(broker.getConsumerOffsetManager());
         config = new ConfigTables(broker);
         progress = new ProgressTables(broker);
         optional = new OptionalTables(broker, master, progress, this::change);
+        topics = new TopicRefresh(master, this::takeTopic);
         barrier = new LogBarrier(master::logEnd, this::copiedEnd, ASK_PERIOD_MS);
     }
 
@@ -102,6 +118,21 @@ final class MetadataSync implements Runnable {
     /** Ends the copying: nothing is changed after the return. */
     synchronized void end() {
         ended = true;
+        topics.close();
+    }
+
+    void refreshTopic(String topic, long position) {
+        topics.refresh(topic, position);
+    }
+
+    private synchronized void takeTopic(TopicConfig topic) {
+        if (!ended) {
+            config.takeTopic(topic);
+        }
+    }
+
+    void fetchAllOffsetsAgain() {
+        rewinds.incrementAndGet();
     }
 
     private synchronized void change(Throttle.Task change) throws Exception {
@@ -148,11 +179,13 @@ final class MetadataSync implements Runnable {
     }
 
     private void ask() throws Exception {
+        long logEnd = copiedEnd();
+        long rewindsNow = rewinds.get();
         ChangesRequest question = new ChangesRequest(
                 broker.getBrokerConfig().getBrokerClusterName(),
                 broker.getBrokerConfig().getBrokerName(),
                 broker.getBrokerConfig().getBrokerId(),
-                known,
+                rewindsNow == rewindsFetched ? known : Revision.NONE,
                 handOver,
                 caughtUp ? ASK_PERIOD_MS : 0);
         RemotingCommand response = master.call(AgentRequest.METADATA_CHANGES.code(), null, question.toBytes());
@@ -164,14 +197,38 @@ final class MetadataSync implements Runnable {
         caughtUp = reply.offsets().complete();
         OptionalLong asOf = OptionalLong.of(reply.handOver());
         boolean all = !asOf.equals(othersAsOf);
-        offer(() -> takeOffsets(reply.offsets()), caughtUp ? asOf : offsetsAsOf, all);
+        if (reply.handOver() != queuesAsOf) {
+            queuesAsOf = reply.handOver();
+            queuesCompared = compareQueues.get();
+        }
+        Throttle.Task take = () -> {
+            takeOffsets(reply.offsets());
+            rewindsFetched = rewindsNow;
+        };
+        offer(take, caughtUp ? asOf : offsetsAsOf, all);
         if (!reply.topics().equals(config.topicsVersion()) || !reply.groups().equals(config.groupsVersion())) {
             configThrottle.run(all, this::copyConfig);
         }
+        if (reply.topics().equals(config.topicsVersion())) {
+            topics.noteCurrent(logEnd);
+        }
         restThrottle.run(all, optional::copy);
         othersAsOf = asOf;
-        offsetsAsOf.ifPresent(number -> handOver = number);
         complete = offsetsAsOf.isPresent();
+        if (awaitQueues()) {
+            offsetsAsOf.ifPresent(number -> handOver = number);
+        }
+    }
+
+    /** A hand-over includes the queues: a topic may have been deleted just before it. */
+    private boolean awaitQueues() throws InterruptedException {
+        for (int waitedMs = 0; !queuesCompared.getAsBoolean(); waitedMs++) {
+            if (ended || waitedMs >= ASK_PERIOD_MS) {
+                return false;
+            }
+            Thread.sleep(1);
+        }
+        return true;
     }
 
     /** Takes these offsets, and the progress with delayed messages, when the log has got as far. */
@@ -233,11 +290,13 @@ final class MetadataSync implements Runnable {
     }
 
     private void copyConfig() throws Exception {
-        TopicConfigAndMappingSerializeWrapper topics = config.topicsOf(master.address());
-        SubscriptionGroupWrapper groups = config.groupsOf(master.address());
-        change(() -> {
-            config.takeTopics(topics);
-            config.takeGroups(groups);
+        topics.runInOrder(() -> {
+            TopicConfigAndMappingSerializeWrapper theirs = config.topicsOf(master.address());
+            SubscriptionGroupWrapper groups = config.groupsOf(master.address());
+            change(() -> {
+                config.takeTopics(theirs);
+                config.takeGroups(groups);
+            });
         });
     }
 }

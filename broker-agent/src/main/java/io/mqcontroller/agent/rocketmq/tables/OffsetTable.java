@@ -47,6 +47,7 @@ final class OffsetTable {
 
     /** Removes all pairs but these, which are those of the master. */
     void retain(Set<String> pairs) {
+        OffsetViews.lightOffsets(offsets).keySet().retainAll(pairs);
         for (String pair : new HashSet<>(offsets.getOffsetTable().keySet())) {
             if (!pairs.contains(pair)) {
                 remove(pair);
@@ -54,7 +55,23 @@ final class OffsetTable {
         }
     }
 
+    /** Sets the offsets of all groups in a queue to 0. */
+    void rewind(String topic, int queue) {
+        String prefix = topic + SEPARATOR;
+        OffsetViews.effective(offsets).forEach((pair, queues) -> {
+            if (pair.startsWith(prefix) && queues.containsKey(queue)) {
+                offsets.commitOffset(CLIENT, pair.substring(prefix.length()), topic, queue, 0);
+            }
+        });
+    }
+
+    /** Drops the resets that no consumer has fetched. The next master has them as offsets; here they would take effect a second time. */
+    void dropPendingResets() {
+        StoreInternals.pendingResets(offsets).clear();
+    }
+
     private void remove(String topicAtGroup) {
+        OffsetViews.lightOffsets(offsets).remove(topicAtGroup);
         offsets.getOffsetTable().remove(topicAtGroup);
         StoreInternals.removeOffsets(offsets, topicAtGroup);
     }

@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import io.mqcontroller.agent.rocketmq.queues.QueueHost;
+import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,36 +30,49 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MessageArrivingListener;
 import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.RocksDBMessageStore;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
 import org.awaitility.core.ConditionFactory;
+import org.rocksdb.RocksDB;
 
 /** A real store that replicates as under an agent, without the broker around it. */
 public final class StoreReplica implements AutoCloseable {
     static final int FILE_BYTES = 64 * 1024;
     private static final int WITHIN_S = 60;
+    /** Shared, because each has threads that no store ends. */
+    private static final BrokerStatsManager STATISTICS = new BrokerStatsManager("c", true);
 
     private final Map<String, StoreReplica> others;
     private final Path folder;
     private final long id;
-    private DefaultMessageStore store;
+    private volatile DefaultMessageStore store;
     private ConfirmedHaService replication;
     private StoreRoleSwitch roles;
     private RecordingBroker broker;
+    private final ConcurrentMap<String, TopicConfig> topics = new ConcurrentHashMap<>();
+    private final Map<QueueId, Long> committed = new ConcurrentHashMap<>();
+    private Consumer<AgentStoreConfig> settings = config -> {};
+    private volatile StoreReplica followed;
     private volatile boolean silent;
     private volatile boolean inSyncStateSet = true;
 
@@ -64,6 +82,44 @@ public final class StoreReplica implements AutoCloseable {
         this.id = id;
         this.others = others;
         others.put(address(), this);
+    }
+
+    /**
+     * From 5.5.1 on all stores of a process share one native compaction filter, which each store frees when it opens or closes. They
+     * work without it, as on a platform for which RocketMQ has no such library.
+     */
+    private static void disableCompactionFilter() throws ReflectiveOperationException {
+        if (RocketMqRelease.running().compareTo(new RocketMqRelease(5, 5, 1)) >= 0) {
+            RocksDB.loadLibrary();
+            Field loaded = Class.forName("org.apache.rocketmq.store.rocksdb.CqCompactionFilterJni")
+                    .getDeclaredField("loaded");
+            loaded.setAccessible(true);
+            loaded.set(null, false);
+        }
+    }
+
+    /** Changes the configuration for every later start. */
+    StoreReplica with(Consumer<AgentStoreConfig> changes) {
+        settings = changes;
+        return this;
+    }
+
+    /** The table of topics, which outlives a restart. */
+    Map<String, TopicConfig> topics() {
+        return topics;
+    }
+
+    /** The offsets of one consumer group, which outlive a restart. */
+    Map<QueueId, Long> committed() {
+        return committed;
+    }
+
+    ReplicatedQueues queues() {
+        return ReplicatedQueues.of(store);
+    }
+
+    Path folder() {
+        return folder;
     }
 
     long id() {
@@ -106,22 +162,24 @@ public final class StoreReplica implements AutoCloseable {
         // So that tests with three replicas have both ways of confirming.
         config.setFlushDiskType(id == 3 ? FlushDiskType.SYNC_FLUSH : FlushDiskType.ASYNC_FLUSH);
         config.setBrokerRole(role);
+        settings.accept(config);
+        if (config.isEnableRocksDBStore()) {
+            disableCompactionFilter();
+        }
         BrokerConfig identity = new BrokerConfig();
         identity.setBrokerId(brokerId);
         identity.setEnableControllerMode(true);
         identity.setBrokerIP1("127.0.0.1");
         // Stores share a table that they fill when they are made.
         synchronized (StoreReplica.class) {
-            store = new DefaultMessageStore(
-                    config,
-                    new BrokerStatsManager("c", true),
-                    (topic, queue, offset, tags, time, bits, properties) -> {},
-                    identity,
-                    new ConcurrentHashMap<>());
+            MessageArrivingListener listener = (topic, queue, offset, tags, time, bits, properties) -> {};
+            store = config.isEnableRocksDBStore()
+                    ? new RocksDBMessageStore(config, STATISTICS, listener, identity, topics)
+                    : new DefaultMessageStore(config, STATISTICS, listener, identity, topics);
         }
         replication =
                 new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
-        StoreSetup.apply(store, replication);
+        StoreSetup.apply(store, replication, new Host());
         broker = new RecordingBroker(store);
         roles = new StoreRoleSwitch(store, replication, broker);
         assertTrue(store.load());
@@ -134,6 +192,9 @@ public final class StoreReplica implements AutoCloseable {
     @Override
     public void close() {
         if (store != null) {
+            followed = null;
+            // RocketMQ sleeps for 3 s before it closes anything, and continues when that sleep is interrupted.
+            Thread.currentThread().interrupt();
             store.shutdown();
             store = null;
         }
@@ -169,6 +230,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     public void lead(int epoch, Set<Long> syncStateSet) throws Exception {
+        followed = null;
         roles.becomeMaster(new MasterRole(id, epoch, new TreeSet<>(syncStateSet)));
     }
 
@@ -182,6 +244,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     void follow(StoreReplica master, int epoch, int haPort) throws Exception {
+        followed = master;
         roles.becomeSlave(new SlaveRole(id, epoch, master.id, master.address(), "127.0.0.1:" + haPort));
     }
 
@@ -300,6 +363,34 @@ public final class StoreReplica implements AutoCloseable {
 
     ConfirmedHaService replication() {
         return replication;
+    }
+
+    /** Stands in for the broker: requests are calls, and topics come from the master's table. */
+    private final class Host implements QueueHost {
+        @Override
+        public RemotingCommand call(String address, RemotingCommand request) throws IOException {
+            StoreReplica master = others.get(address);
+            synchronized (master.topics) {
+                DefaultMessageStore remote = master.store;
+                if (master.silent || remote == null || remote.isShutdown()) {
+                    throw new IOException("no response");
+                }
+                return ReplicatedQueues.of(remote).processRequest(null, request);
+            }
+        }
+
+        @Override
+        public void refreshTopic(String topic, long position) {
+            StoreReplica master = followed;
+            if (master != null && !master.silent) {
+                topics.compute(topic, (name, own) -> master.topics.getOrDefault(name, own));
+            }
+        }
+
+        @Override
+        public void rewindConsumers(QueueId queue) {
+            committed.replace(queue, 0L);
+        }
     }
 
     /** This log as another replica sees it. */

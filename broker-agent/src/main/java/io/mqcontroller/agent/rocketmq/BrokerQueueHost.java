@@ -1,0 +1,29 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.rocketmq.queues.QueueHost;
+import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
+import java.util.function.Supplier;
+import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+
+/** Connects the replication of queues to the broker's client and its metadata. */
+record BrokerQueueHost(Supplier<RemotingClient> client, BrokerTables tables) implements QueueHost {
+    /** The first response of a master reads two entries of every queue. */
+    private static final long TIMEOUT_MS = 5_000;
+
+    @Override
+    public RemotingCommand call(String address, RemotingCommand request) throws Exception {
+        return client.get().invokeSync(address, request, TIMEOUT_MS);
+    }
+
+    @Override
+    public void refreshTopic(String topic, long position) {
+        tables.refreshTopic(topic, position);
+    }
+
+    @Override
+    public void rewindConsumers(QueueId queue) {
+        tables.rewindConsumers(queue.topic(), queue.number());
+    }
+}

@@ -1,0 +1,131 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.logfile.MappedFile;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.queue.ConsumeQueueStore;
+import org.apache.rocketmq.store.queue.RocksDBConsumeQueueStore;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/** Hides how a release keeps its consume queues: in files, or in RocksDB with a buffer or a thread before it. */
+public record QueueStorage(DefaultMessageStore store) {
+    /** A key of RocksDB's table of offsets: the topic's length, a separator, the topic, five more bytes, the queue's number. */
+    private static final int TOPIC_IN_KEY = Integer.BYTES + 1;
+
+    private static final int KEY_BYTES_WITHOUT_TOPIC = TOPIC_IN_KEY + 5 + Integer.BYTES;
+    /** A position and an offset. The table's only other row, the progress of all queues, is shorter. */
+    private static final int VALUE_BYTES = 2 * Long.BYTES;
+
+    /** False for the store that combines files and RocksDB while an operator migrates between them. */
+    public boolean isSupported() {
+        return store.getQueueStore() instanceof ConsumeQueueStore || isRocksDb();
+    }
+
+    public boolean isRocksDb() {
+        return store.getQueueStore() instanceof RocksDBConsumeQueueStore;
+    }
+
+    /** Enters all queues into the store's table. A store in RocksDB enters a queue only when it is used. */
+    public void openAll() throws IOException {
+        if (!(store.getQueueStore() instanceof RocksDBConsumeQueueStore queues)) {
+            return;
+        }
+        try (RocksIterator rows = StoreInternals.databaseOf(queues).seekOffsetCF()) {
+            for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+                ByteBuffer key = ByteBuffer.wrap(rows.key());
+                if (rows.value().length == VALUE_BYTES) {
+                    if (key.getInt(0) != key.limit() - KEY_BYTES_WITHOUT_TOPIC) {
+                        throw new IOException("RocksDB's table of queue offsets has a key in an unknown format");
+                    }
+                    String topic = new String(key.array(), TOPIC_IN_KEY, key.getInt(0), StandardCharsets.UTF_8);
+                    store.findConsumeQueue(topic, key.getInt(key.limit() - Integer.BYTES));
+                }
+            }
+            rows.status();
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Adds an entry to its queue, and nothing to an index or a plug-in. */
+    public void put(DispatchRequest entry) throws IOException {
+        try {
+            store.getQueueStore().putMessagePositionInfoWrapper(entry);
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Makes the first releases write the entries that they have collected for RocksDB; later releases ignore the call. */
+    public void submitBuffered() throws IOException {
+        if (isRocksDb()) {
+            put(null);
+        }
+    }
+
+    /** The end of the last message whose entry RocksDB has written. */
+    public long writtenUntil() {
+        try {
+            return ((RocksDBConsumeQueueStore) store.getQueueStore()).getMaxPhyOffsetInConsumeQueue();
+        } catch (RocksDBException e) {
+            throw new IllegalStateException("the queues in RocksDB cannot be read: " + e, e);
+        }
+    }
+
+    public void sync(List<ConsumeQueueInterface> written) throws IOException {
+        if (store.getQueueStore() instanceof RocksDBConsumeQueueStore queues) {
+            try {
+                StoreInternals.databaseOf(queues).flushWAL();
+            } catch (RocksDBException e) {
+                throw new IOException(e);
+            }
+            return;
+        }
+        for (ConsumeQueueInterface queue : written) {
+            // Each call syncs one file.
+            MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
+            for (int left = files.getMappedFiles().size(); left > 0; left--) {
+                queue.flush(0);
+            }
+        }
+    }
+
+    /** Deletes one queue, and no message. */
+    public void delete(String topic, int number) throws IOException {
+        ConsumeQueueInterface queue = store.getConsumeQueue(topic, number);
+        if (queue == null) {
+            return;
+        }
+        if (store.getQueueStore() instanceof RocksDBConsumeQueueStore queues) {
+            try {
+                queues.destroy(queue);
+            } catch (RocksDBException e) {
+                throw new IOException(e);
+            }
+        } else {
+            List<MappedFile> files =
+                    List.copyOf(StoreInternals.filesOf(queue).orElseThrow().getMappedFiles());
+            ((ConsumeQueueStore) store.getQueueStore()).destroy(queue);
+            // RocketMQ leaves a file that is being read, and the next queue of this name would take over its entries.
+            for (MappedFile file : files) {
+                Files.deleteIfExists(Path.of(file.getFileName()));
+            }
+        }
+        // The topic's map stays even if it is empty: a reader may be about to add a queue to it.
+        Map<Integer, ConsumeQueueInterface> siblings =
+                store.getConsumeQueueTable().get(topic);
+        if (siblings != null) {
+            siblings.remove(number);
+        }
+    }
+}

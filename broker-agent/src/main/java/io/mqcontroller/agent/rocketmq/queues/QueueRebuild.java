@@ -1,0 +1,160 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import java.io.BufferedInputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+
+/**
+ * Replaces queues by those in a {@link RebuildPlan}, and adds the messages that were dispatched since. It needs no master, and the plan
+ * stays in the store until the queues are synced: neither a failover nor a crash leaves a master with half a queue.
+ */
+final class QueueRebuild {
+    private static final String PLAN = "queueRebuild";
+
+    private final DefaultMessageStore store;
+    private final StoreQueues queues;
+    private final QueueStartDispatcher dispatcher;
+    private final Path plan;
+
+    QueueRebuild(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher) {
+        this.store = store;
+        this.queues = queues;
+        this.dispatcher = dispatcher;
+        plan = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), PLAN);
+    }
+
+    /** Names a file for a new plan. The follower of an earlier master may still be writing its own. */
+    Path newDraft() throws IOException {
+        return Files.createTempFile(plan.getParent(), PLAN, ".draft");
+    }
+
+    /** Removes the drafts that a crash has left. */
+    void removeDrafts() throws IOException {
+        try (var drafts = Files.newDirectoryStream(plan.getParent(), PLAN + "*.draft")) {
+            for (Path draft : drafts) {
+                Files.delete(draft);
+            }
+        }
+    }
+
+    void run(Path draft) throws IOException {
+        finish();
+        Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectory();
+        finish();
+    }
+
+    /** Carries out the plan in the store, if there is one. Safe to repeat. */
+    void finish() throws IOException {
+        if (!Files.exists(plan)) {
+            return;
+        }
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(plan)))) {
+            if (in.readInt() != RebuildPlan.FORMAT) {
+                throw new IOException(plan + " has an unknown format; start the release that wrote it");
+            }
+            try {
+                dispatcher.pause();
+                rebuild(in);
+            } finally {
+                dispatcher.resume();
+            }
+        }
+        Files.delete(plan);
+        syncDirectory();
+    }
+
+    private void rebuild(DataInput in) throws IOException {
+        long asOf = in.readLong();
+        Map<QueueId, Long> newerFrom = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            QueueId id = QueueId.read(in);
+            QueueState state = QueueState.read(in);
+            replace(id, state, in);
+            newerFrom.put(id, Math.max(asOf, state.lastPosition() + 1));
+        }
+        appendNewer(asOf, newerFrom);
+        queues.finishAppended();
+        queues.sync(newerFrom.keySet());
+        if (!queues.areWritable()) {
+            throw new IOException("this broker cannot write its queues; check the disk");
+        }
+    }
+
+    private void replace(QueueId id, QueueState state, DataInput in) throws IOException {
+        queues.delete(id);
+        boolean empty = true;
+        while (in.readBoolean()) {
+            requireRunning();
+            QueueEntry entry = QueueEntry.read(in);
+            long storedAtWallMs = in.readLong();
+            if (empty && entry.offset() > 0 && queues.mayBeginBefore(entry.position())) {
+                queues.beginAt(id, entry.offset());
+            }
+            empty = false;
+            // After a crash the log may be shorter than the plan. The dispatcher adds what it reaches later.
+            if (entry.position() < store.getReputFromOffset()) {
+                queues.append(id, entry, storedAtWallMs);
+            }
+        }
+        if (empty && state.end() > 0) {
+            queues.beginAt(id, state.end());
+        }
+    }
+
+    private void appendNewer(long asOf, Map<QueueId, Long> newerFrom) throws IOException {
+        LogRanges log = new LogRanges(store);
+        long end = store.getReputFromOffset();
+        long at = Math.max(asOf, log.begin());
+        if (at < end && log.sizeAt(at) < 0) {
+            at -= at % log.fileSize();
+        }
+        while (at < end) {
+            requireRunning();
+            long size = log.sizeAt(at);
+            if (size > 0) {
+                DispatchRequest message =
+                        store.checkMessageAndReturnSize(ByteBuffer.wrap(log.messageAt(at)), false, false, false);
+                if (message.isSuccess()) {
+                    append(message, newerFrom);
+                }
+            }
+            at += size > 0 ? size : log.fileSize() - at % log.fileSize();
+        }
+    }
+
+    private void append(DispatchRequest message, Map<QueueId, Long> newerFrom) throws IOException {
+        for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
+            if (message.getCommitLogOffset() >= newerFrom.getOrDefault(entry.getKey(), Long.MAX_VALUE)) {
+                if (entry.getValue().offset() == 0) {
+                    queues.finishAppended();
+                    queues.delete(entry.getKey());
+                }
+                queues.append(entry.getKey(), entry.getValue(), message.getStoreTimestamp());
+            }
+        }
+    }
+
+    private void requireRunning() throws IOException {
+        if (store.isShutdown()) {
+            throw new IOException("the store is closing; the rebuild continues after the next start");
+        }
+    }
+
+    private void syncDirectory() throws IOException {
+        try (FileChannel directory = FileChannel.open(plan.getParent())) {
+            directory.force(true);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.CommitLogDispatcher;
+import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Prepares a queue for its first message, before RocketMQ dispatches that message. A message with offset 0 for a queue that has
+ * entries proves that the master has deleted the queue; RocketMQ would drop the new messages as repetitions. This needs no master, so
+ * it also works when the master dies right after its acknowledgement.
+ */
+final class QueueStartDispatcher implements CommitLogDispatcher {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    private final DefaultMessageStore store;
+    private final StoreQueues queues;
+    private final QueueHost host;
+
+    private volatile long dispatchedEnd;
+    private volatile boolean dispatchedInRecovery;
+    private volatile boolean paused;
+
+    QueueStartDispatcher(DefaultMessageStore store, StoreQueues queues, QueueHost host) {
+        this.store = store;
+        this.queues = queues;
+        this.host = host;
+    }
+
+    @Override
+    public void dispatch(DispatchRequest message) throws RocksDBException {
+        if (paused) {
+            // RocketMQ's loop returns on this exception, and keeps its position.
+            throw new RocksDBException("agent: dispatching pauses while queues are rebuilt");
+        }
+        Map<QueueId, QueueEntry> entries = queues.entriesOf(message);
+        try {
+            for (Map.Entry<QueueId, QueueEntry> entry : entries.entrySet()) {
+                if (entry.getValue().offset() == 0 || StoreQueues.end(queues.find(entry.getKey())) == 0) {
+                    prepare(entry.getKey(), entry.getValue());
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("agent: a queue could not be prepared for the message at " + message.getCommitLogOffset(), e);
+        }
+        if (!entries.isEmpty()) {
+            dispatchedInRecovery = store.isShutdown();
+            dispatchedEnd = message.getCommitLogOffset() + message.getMsgSize();
+        }
+    }
+
+    private void prepare(QueueId id, QueueEntry entry) throws IOException {
+        queues.finishDispatched(dispatchedEnd());
+        ConsumeQueueInterface queue = queues.find(id);
+        long end = StoreQueues.end(queue);
+        if (end > 0 && (entry.offset() > 0 || !StoreQueues.endsBefore(queue, entry))) {
+            return;
+        }
+        if (!MixAll.isLmq(id.topic())) {
+            host.refreshTopic(id.topic(), entry.position());
+        }
+        if (end > 0) {
+            LOG.info(
+                    "agent: {} ended at offset {}, and begins again with the message at {}", id, end, entry.position());
+            host.rewindConsumers(id);
+        }
+        // A read may have created an empty queue before the type of its topic was known.
+        queue = queues.find(id);
+        if (end > 0 || (queue != null && StoreQueues.isBatch(queue) != queues.createsBatchQueues(id.topic()))) {
+            queues.delete(id);
+        }
+        // If a truncation left only RocketMQ's own padding, the queue would skip all messages in the first 2 GiB of the
+        // log.
+        if (entry.offset() > 0
+                && queues.mayBeginBefore(entry.position())
+                && store.findConsumeQueue(id.topic(), id.number()) instanceof ConsumeQueue) {
+            queues.beginAt(id, entry.offset());
+        }
+    }
+
+    /** The end of the last message that was given an entry since the last truncation, or 0. */
+    long dispatchedEnd() {
+        long end = dispatchedEnd;
+        // Recovery ends with a truncation of its own.
+        return dispatchedInRecovery && !store.isShutdown() ? 0 : end;
+    }
+
+    void onTruncation(long logEnd) {
+        if (dispatchedEnd > logEnd) {
+            dispatchedEnd = 0;
+        }
+    }
+
+    /** Stops RocketMQ's dispatcher between two messages; {@link #resume} must follow. */
+    void pause() throws IOException {
+        paused = true;
+        DispatcherStop.awaitEnd(store);
+        queues.finishDispatched(dispatchedEnd());
+    }
+
+    void resume() {
+        paused = false;
+        DispatcherStop.startAgain(store);
+    }
+}

@@ -1,0 +1,275 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.attribute.CQType;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.common.utils.QueueTypeUtils;
+import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.queue.CqUnit;
+
+/** Reads and writes the consume queues of a store, in files or in RocksDB. Writing needs the dispatcher's thread, or a paused dispatcher. */
+final class StoreQueues {
+    /** The topic of an entry that exists only until RocksDB has written it. */
+    private static final QueueId MARKER = new QueueId("rmq_sys_mqagent_marker", 0);
+
+    private static final long POLL_NANOS = 200_000;
+    private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final DefaultMessageStore store;
+    private final QueueStorage storage;
+
+    StoreQueues(DefaultMessageStore store) {
+        this.store = store;
+        storage = new QueueStorage(store);
+    }
+
+    /** Null: the queue does not exist. */
+    ConsumeQueueInterface find(QueueId id) {
+        return store.getConsumeQueue(id.topic(), id.number());
+    }
+
+    /** False after a failed write. RocketMQ then skips entries, and the queues say nothing about the log. */
+    boolean areWritable() {
+        return store.getRunningFlags().isCQWriteable();
+    }
+
+    static boolean isBatch(ConsumeQueueInterface queue) {
+        return queue != null && queue.getCQType() == CQType.BatchCQ;
+    }
+
+    /** Whether a new queue of this topic would be a batch queue. */
+    boolean createsBatchQueues(String topic) {
+        return !storage.isRocksDb() && QueueTypeUtils.getCQType(store.getTopicConfig(topic)) == CQType.BatchCQ;
+    }
+
+    static long end(ConsumeQueueInterface queue) {
+        return queue == null ? 0 : queue.getMaxOffsetInQueue();
+    }
+
+    /** @throws IOException if the queue is corrupt, or is being deleted */
+    QueueState state(QueueId id) throws IOException {
+        ConsumeQueueInterface queue = find(id);
+        long end = end(queue);
+        if (end == 0) {
+            return QueueState.ABSENT;
+        }
+        Optional<QueueEntry> last = entry(queue, end - 1);
+        if (last.isEmpty()) {
+            CqUnit unit = queue.get(end - 1);
+            if (queue.getMinOffsetInQueue() < end && (unit == null || unit.getSize() <= 0)) {
+                throw new IOException("the last entry of " + id + " cannot be read");
+            }
+            return QueueState.expired(isBatch(queue), end);
+        }
+        QueueEntry first = entry(queue, firstUnexpired(queue, 0, end - 1)).orElse(last.get());
+        return new QueueState(
+                isBatch(queue),
+                first.offset(),
+                first.position(),
+                end,
+                last.get().position());
+    }
+
+    QueueComparison.Own view(QueueId id) {
+        ConsumeQueueInterface queue = find(id);
+        return new QueueComparison.Own(isBatch(queue), end(queue), offset -> entry(queue, offset)
+                .map(QueueEntry::position)
+                .orElse(QueueState.NO_POSITION));
+    }
+
+    /** Consecutive entries, from the first unexpired one at or behind this offset. */
+    List<QueueEntry> entries(QueueId id, long from, int maxEntries) {
+        ConsumeQueueInterface queue = find(id);
+        long end = end(queue);
+        List<QueueEntry> entries = new ArrayList<>();
+        if (from < end) {
+            Optional<QueueEntry> next = entry(queue, firstUnexpired(queue, from, end));
+            while (next.isPresent() && entries.size() < maxEntries) {
+                entries.add(next.get());
+                next = entry(queue, next.get().nextOffset());
+            }
+        }
+        return entries;
+    }
+
+    /** Searches, because RocketMQ moves the minimum offset of a queue some time after a file has expired. */
+    private long firstUnexpired(ConsumeQueueInterface queue, long from, long until) {
+        long low = Math.max(from, queue.getMinOffsetInQueue());
+        long high = entry(queue, low).isPresent() ? low : until;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (entry(queue, middle).isPresent()) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** Empty unless the entry points to a message that the commit log still has. */
+    private Optional<QueueEntry> entry(ConsumeQueueInterface queue, long offset) {
+        if (offset >= end(queue) || offset < queue.getMinOffsetInQueue()) {
+            return Optional.empty();
+        }
+        CqUnit unit = queue.get(offset);
+        if (unit == null
+                || unit.getPos() < store.getMinPhyOffset()
+                || unit.getSize() <= 0
+                || unit.getSize() > logFileBytes()) {
+            return Optional.empty();
+        }
+        // Only batch queues fill in the offset in every release.
+        long first = isBatch(queue) ? unit.getQueueOffset() : offset;
+        return Optional.of(
+                new QueueEntry(first, unit.getBatchNum(), unit.getPos(), unit.getSize(), unit.getTagsCode()));
+    }
+
+    /** The entries that a message gets: one in its own queue, and one in each light message queue that it names. */
+    Map<QueueId, QueueEntry> entriesOf(DispatchRequest message) {
+        int transaction = MessageSysFlag.getTransactionValue(message.getSysFlag());
+        if (transaction != MessageSysFlag.TRANSACTION_NOT_TYPE
+                && transaction != MessageSysFlag.TRANSACTION_COMMIT_TYPE) {
+            return Map.of();
+        }
+        QueueId own = new QueueId(message.getTopic(), message.getQueueId());
+        QueueEntry entry = entryOf(message, message.getConsumeQueueOffset(), message.getBatchSize());
+        Map<String, String> properties = message.getPropertiesMap();
+        if (properties == null
+                || !store.getMessageStoreConfig().isEnableMultiDispatch()
+                || isRelay(message.getTopic())) {
+            return Map.of(own, entry);
+        }
+        Map<QueueId, QueueEntry> entries = new HashMap<>(Map.of(own, entry));
+        String names = properties.getOrDefault(MessageConst.PROPERTY_INNER_MULTI_DISPATCH, "");
+        String offsets = properties.getOrDefault(MessageConst.PROPERTY_INNER_MULTI_QUEUE_OFFSET, "");
+        String[] queues = names.split(",", -1);
+        String[] numbers = offsets.split(",", -1);
+        for (int i = 0; i < queues.length && queues.length == numbers.length; i++) {
+            if (store.getMessageStoreConfig().isEnableLmq()
+                    && MixAll.isLmq(queues[i])
+                    && numbers[i].matches("\\d{1,18}")) {
+                entries.put(new QueueId(queues[i], 0), entryOf(message, Long.parseLong(numbers[i]), (short) 1));
+            }
+        }
+        return entries;
+    }
+
+    /** A message keeps its properties while it waits in one of these topics, but gets into no light message queue from there. */
+    private static boolean isRelay(String topic) {
+        return topic.startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX) || TopicValidator.isSystemTopic(topic);
+    }
+
+    private static QueueEntry entryOf(DispatchRequest message, long offset, short count) {
+        return new QueueEntry(offset, count, message.getCommitLogOffset(), message.getMsgSize(), message.getTagsCode());
+    }
+
+    /** Whether the queue holds nothing from this entry's position on. Recovery dispatches messages a second time. */
+    static boolean endsBefore(ConsumeQueueInterface queue, QueueEntry entry) {
+        // A simple queue in files reports the end of its last message, the others its start.
+        return queue.getMaxPhysicOffset() < entry.position() + (queue instanceof ConsumeQueue ? entry.size() : 0);
+    }
+
+    void delete(QueueId id) throws IOException {
+        storage.delete(id.topic(), id.number());
+    }
+
+    void append(QueueId id, QueueEntry entry, long storedAtWallMs) throws IOException {
+        DispatchRequest request = new DispatchRequest(
+                id.topic(),
+                id.number(),
+                entry.position(),
+                entry.size(),
+                entry.tagsCode(),
+                storedAtWallMs,
+                entry.offset(),
+                "",
+                null,
+                0,
+                0,
+                new HashMap<>());
+        request.setMsgBaseOffset(entry.offset());
+        request.setBatchSize(entry.count());
+        storage.put(request);
+    }
+
+    /**
+     * Makes an empty queue continue at this offset, by an entry that every release takes for an expired one. The entry points to the
+     * start of the log and is longer than a file, so it can never be read as a message.
+     */
+    void beginAt(QueueId id, long offset) throws IOException {
+        QueueEntry expired = new QueueEntry(offset - 1, (short) 1, 0, logFileBytes() + 1, 0);
+        // RocketMQ copies the time of each entry into its checkpoint.
+        append(id, expired, store.getStoreCheckpoint().getPhysicMsgTimestamp());
+        if (!storage.isRocksDb()) {
+            find(id).correctMinOffset(Math.max(1, store.getMinPhyOffset()));
+        }
+    }
+
+    /** Whether {@link #beginAt} may precede an entry. RocketMQ would skip an entry in the log's first file as a repetition. */
+    boolean mayBeginBefore(long position) {
+        return position >= logFileBytes();
+    }
+
+    private int logFileBytes() {
+        return store.getMessageStoreConfig().getMappedFileSizeCommitLog();
+    }
+
+    /** Waits until the entries up to this position can be read; RocksDB takes them in the background. For any thread. */
+    void awaitReadable(long position) throws IOException {
+        if (storage.isRocksDb()) {
+            await(() -> storage.writtenUntil() >= position);
+        }
+    }
+
+    /** As {@link #awaitReadable}, for the writing thread. */
+    void finishDispatched(long position) throws IOException {
+        storage.submitBuffered();
+        awaitReadable(position);
+    }
+
+    /**
+     * Waits until appended entries can be read. RocksDB takes the position of the latest entry for the progress of all queues, and
+     * would skip the next truncation after an old entry. So the latest entry is a marker at the dispatcher's position.
+     */
+    void finishAppended() throws IOException {
+        if (storage.isRocksDb()) {
+            delete(MARKER);
+            append(MARKER, new QueueEntry(0, (short) 1, Math.max(0, store.getReputFromOffset() - 1), 1, 0), 0);
+            storage.submitBuffered();
+            await(() -> end(find(MARKER)) > 0);
+            delete(MARKER);
+        }
+    }
+
+    void sync(Collection<QueueId> ids) throws IOException {
+        storage.sync(ids.stream().map(this::find).filter(Objects::nonNull).toList());
+    }
+
+    private static void await(BooleanSupplier written) throws IOException {
+        long beganNanos = System.nanoTime();
+        while (!written.getAsBoolean()) {
+            if (System.nanoTime() - beganNanos > WRITE_TIMEOUT_NANOS) {
+                throw new IOException("RocksDB has not written the latest queue entries; check the disk");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+}

@@ -68,6 +68,14 @@ class AgentSimulationTest {
                 .run();
     }
 
+    @ParameterizedTest(name = "seed {0} with expiry, deletions and replaced stores")
+    @MethodSource("firstSeeds")
+    void staysSafeOverAGroupsLifecycle(long seed) {
+        Simulation simulation = Simulation.of(seed, Lifecycle::plan);
+        simulation.faults().addLifecycle();
+        simulation.run();
+    }
+
     @ParameterizedTest(name = "seed {0} with two successors during a promise")
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void staysSafeWhenASuccessorIsReplacedDuringItsPromise(long seed) {

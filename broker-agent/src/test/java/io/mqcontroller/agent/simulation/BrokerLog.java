@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 
 /**
  * Simulates a broker's log, an entry a message, and its epoch file, as RocketMQ keeps them: what cuts the log does not
@@ -17,6 +18,13 @@ final class BrokerLog {
     private final List<Long> messages = new ArrayList<>();
     private List<Start> epochs = List.of();
     private int begin;
+    private final SimQueue queue;
+    private final SavedMessages saved = new SavedMessages();
+    private boolean foreign;
+
+    BrokerLog(QuietTopic topic) {
+        queue = new SimQueue(topic);
+    }
 
     /** The rules by which an epoch gets into the file. */
     enum EpochRule {
@@ -132,11 +140,12 @@ final class BrokerLog {
     }
 
     void append(long message) {
+        queue.dispatch(size(), message);
         messages.add(message);
     }
 
     void append(List<Long> copied) {
-        messages.addAll(copied);
+        copied.forEach(this::append);
     }
 
     /**
@@ -176,7 +185,29 @@ final class BrokerLog {
         return OptionalInt.empty();
     }
 
+    SimQueue queue() {
+        return queue;
+    }
+
+    /** Takes over a master's queue as it was when its log ended at {@code asOf}. */
+    void rebuildQueue(SortedMap<Integer, Integer> masters, int asOf) {
+        queue.replaceBy(masters);
+        for (int position = asOf; position < size(); position++) {
+            queue.dispatch(position, get(position));
+        }
+    }
+
+    SavedMessages saved() {
+        return saved;
+    }
+
+    /** Returns whether the messages from this offset on are saved now. */
+    boolean saveFrom(int offset) {
+        return saved.save(messages.subList(Math.min(size(), Math.max(begin, offset)), size()));
+    }
+
     void truncateTo(int size) {
+        queue.truncateTo(size <= begin ? 0 : size);
         if (size < messages.size()) {
             messages.subList(size, messages.size()).clear();
         }
@@ -192,8 +223,20 @@ final class BrokerLog {
         epochs = aligned.epochs();
     }
 
+    /** Puts the log of another group in its place, which happens to have the same epochs. */
+    void replaceByAnotherGroups() {
+        messages.replaceAll(message -> -Math.abs(message));
+        foreign = true;
+    }
+
+    boolean isForeign() {
+        return foreign;
+    }
+
     /** An operator's last resort. */
     void wipe() {
+        foreign = false;
+        queue.delete();
         messages.clear();
         begin = 0;
         epochs = List.of();

@@ -42,6 +42,11 @@ final class FaultInjector {
         every(plan.promotionsFailEveryMs(), this::failPromotions);
     }
 
+    /** Adds the faults of a group that has run for months. For {@link Lifecycle#plan}. */
+    void addLifecycle() {
+        new Lifecycle(simulation, this, chance.split()).begin();
+    }
+
     private List<Runnable> corners() {
         return List.of(this::corner, this::decapitate, this::silence, this::strand, this::divide, this::freeze);
     }
@@ -65,7 +70,7 @@ final class FaultInjector {
         simulation.brokers().forEach(broker -> broker.failPromotions(false));
     }
 
-    private void every(long meanMs, Runnable fault) {
+    void every(long meanMs, Runnable fault) {
         if (meanMs == 0) {
             return;
         }
@@ -152,7 +157,7 @@ final class FaultInjector {
      * The oldest files of a group are removed, wherever a broker runs. Not those that a slave has still to copy over a
      * connection that it has, or is about to have: RocketMQ would send it nothing more until it connects again.
      */
-    private void expire() {
+    void expire() {
         List<SimBroker> replicas =
                 simulation.brokersOf(chance.oneOf(simulation.brokers()).group());
         List<SimBroker> running = replicas.stream().filter(SimBroker::isRunning).toList();

@@ -159,6 +159,35 @@ enum Mutant {
                     .with(new Upgrade(false, true));
         }
     },
+    QUEUES_NOT_REBUILT {
+        @Override
+        boolean rebuildsQueues(boolean joined) {
+            return false;
+        }
+    },
+    QUEUES_COMPARED_AT_THE_JOIN_ONLY {
+        @Override
+        boolean rebuildsQueues(boolean joined) {
+            return !joined;
+        }
+
+        @Override
+        boolean showsByStandstill() {
+            return true;
+        }
+    },
+    EQUAL_EPOCHS_PROVE_A_COMMON_HISTORY {
+        @Override
+        boolean comparesMessages() {
+            return false;
+        }
+    },
+    TRUNCATES_WHAT_IT_COULD_NOT_SAVE {
+        @Override
+        boolean truncatesUnsaved() {
+            return true;
+        }
+    },
     ELECTS_FROM_OUTSIDE_THE_SET {
         @Override
         boolean electsFromOutside() {
@@ -304,6 +333,12 @@ enum Mutant {
     private static final Set<Mutant> MIXED =
             EnumSet.of(MEMBERS_WITHOUT_AGENT_NEED_NOT_CONFIRM, NO_LEASES_IN_MIXED_GROUPS);
 
+    private static final Set<Mutant> LIFECYCLE = EnumSet.of(
+            QUEUES_NOT_REBUILT,
+            QUEUES_COMPARED_AT_THE_JOIN_ONLY,
+            EQUAL_EPOCHS_PROVE_A_COMMON_HISTORY,
+            TRUNCATES_WHAT_IT_COULD_NOT_SAVE);
+
     private final transient Supplier<AgentInterference> interference;
 
     Mutant() {
@@ -321,6 +356,9 @@ enum Mutant {
 
     /** What it takes to see it, beside the seed. */
     Plan plan(Chance chance) {
+        if (LIFECYCLE.contains(this)) {
+            return Lifecycle.plan(chance);
+        }
         boolean aboutTheSet = ABOUT_THE_SET.contains(this);
         if (!aboutTheSet && !CORNERED.contains(this)) {
             return Plan.draw(chance);
@@ -330,7 +368,11 @@ enum Mutant {
     }
 
     /** Schedules faults that the plan would hardly ever draw. */
-    void addFaults(FaultInjector faults) {}
+    void addFaults(FaultInjector faults) {
+        if (LIFECYCLE.contains(this)) {
+            faults.addLifecycle();
+        }
+    }
 
     Set<Class<? extends Invariant>> without() {
         return Set.of();
@@ -407,6 +449,15 @@ enum Mutant {
     /** Whether a slave's agent looks up the epoch of the first message that it will be sent. */
     boolean readsEpochsOfHandshake() {
         return true;
+    }
+
+    /** @param joined whether the slave's queues have been compared before over this connection */
+    boolean rebuildsQueues(boolean joined) {
+        return true;
+    }
+
+    boolean truncatesUnsaved() {
+        return false;
     }
 
     /** What a slave takes its master's log for. */

@@ -40,6 +40,8 @@ final class Replication {
         EpochHistory.Start reached;
         /** Of old releases: the epoch that is sent from now on, whatever the master's is. */
         EpochHistory.Start lastEpoch;
+        /** Null in a run without queues. */
+        QueueSync queues;
 
         Session(SimBroker slave, long slaveId, boolean learner, SimNetwork.Link link) {
             this.slave = slave;
@@ -71,6 +73,9 @@ final class Replication {
             return;
         }
         Session session = new Session(from, slave, learner, link);
+        if (broker.simulation.quietTopic().isUsed()) {
+            session.queues = new QueueSync(from, broker, link);
+        }
         Session old = sessions.put(slave, session);
         if (old != null) {
             old.open = false;
@@ -82,7 +87,12 @@ final class Replication {
         });
         List<EpochHistory.Start> epochs = log.epochs();
         int size = log.size();
-        link.send(broker, () -> from.replication().onEpochs(link, epochs, size, this));
+        link.send(broker, () -> {
+            from.replication().onEpochs(link, epochs, size, this);
+            if (session.queues != null) {
+                session.queues.begin();
+            }
+        });
         broker.after(broker.chance.between(0, IDLE_US), () -> sendWhenIdle(session));
     }
 
@@ -166,8 +176,16 @@ final class Replication {
 
     List<SlaveProgress> progress() {
         List<SlaveProgress> all = new ArrayList<>();
-        sessions.values().forEach(s -> all.add(new SlaveProgress(s.slaveId, s.open, s.acked, s.learner)));
+        sessions.values()
+                .forEach(s -> all.add(new SlaveProgress(s.slaveId, s.open && mayBeInSync(s), s.acked, s.learner)));
         return all;
+    }
+
+    /** A slave joins the set only after its queues have been compared. */
+    private boolean mayBeInSync(Session session) {
+        return session.queues == null
+                || session.queues.isCompared()
+                || broker.writes().waitsFor(session.slaveId);
     }
 
     // ---- the slave's end
@@ -179,6 +197,11 @@ final class Replication {
     /** Whether this slave's log is a beginning of its master's log. */
     boolean isAligned() {
         return aligned;
+    }
+
+    /** Whether this slave replicates over this connection. */
+    boolean follows(SimNetwork.Link link) {
+        return link == upstream && aligned && broker.isSlave();
     }
 
     void follow(String address) {
@@ -237,7 +260,14 @@ final class Replication {
             if (log.asSeen(false).needsOperator(known)) {
                 broker.simulation.note(broker.name, "is emptied by an operator, for a master that began with nothing");
                 log.wipe();
+            } else if (log.isForeign() && masters.leads()) {
+                broker.simulation.note(broker.name, "is rejected, and gets a new store from an operator");
+                log.wipe();
             }
+            reconnectLater();
+            return;
+        }
+        if (!plan.get().known() && !saveFrom(plan.get().keep())) {
             reconnectLater();
             return;
         }
@@ -246,11 +276,19 @@ final class Replication {
         dial(master);
     }
 
+    /** Returns whether the log may be truncated there. */
+    private boolean saveFrom(int keep) {
+        return !broker.hasAgent()
+                || log.saveFrom(keep)
+                || broker.simulation.mutant().truncatesUnsaved();
+    }
+
     private void cutTo(int keep) {
         int size = log.size();
         if (keep < size) {
             broker.simulation.count(Counter.TRUNCATED);
             broker.simulation.note(broker.name, "cuts its log from " + size + " to " + keep);
+            broker.simulation.invariants().beforeCut(broker, keep);
             log.truncateTo(keep);
             broker.simulation.invariants().onCut(broker, size);
         }
@@ -293,6 +331,11 @@ final class Replication {
             log.wipe();
             keep = OptionalInt.of(0);
         }
+        if (!saveFrom(keep.getAsInt())) {
+            stopFollowing();
+            reconnectLater();
+            return;
+        }
         cutTo(keep.getAsInt());
         if (broker.hasAgent() && broker.simulation.mutant().readsEpochsOfHandshake()) {
             log.beforeCopying(epochs);
@@ -303,7 +346,7 @@ final class Replication {
 
     private void onTransfer(
             SimNetwork.Link link, EpochHistory.Start epoch, int writtenUnder, int from, List<Long> batch, int confirm) {
-        if (link != upstream || !aligned || !broker.isSlave()) {
+        if (!follows(link)) {
             return;
         }
         if (log.size() == 0) {

@@ -11,6 +11,7 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
@@ -62,7 +63,7 @@ final class SimBroker extends SimProcess implements Broker {
         this.group = group;
         this.wantedRule = rule;
         this.retention = retention;
-        log = new BrokerLog();
+        log = new BrokerLog(simulation.quietTopic());
         masterAddress = new SimMasterAddress(this, neighbours);
         companion = new SimCompanion(this, simulation, chance.split());
         Mixture mixture = simulation.plan().mixture();
@@ -384,7 +385,22 @@ final class SimBroker extends SimProcess implements Broker {
 
     @Override
     public boolean holds(int offset, long message) {
-        return log.holds(offset, message) || retention.hasExpired(offset);
+        return log.holds(offset, message) || hasExpired(offset);
+    }
+
+    @Override
+    public boolean hasExpired(int offset) {
+        return retention.hasExpired(offset);
+    }
+
+    @Override
+    public boolean hasSaved(long message) {
+        return log.saved().contains(message);
+    }
+
+    @Override
+    public SortedMap<Integer, Integer> queue() {
+        return log.queue().positions();
     }
 
     @Override

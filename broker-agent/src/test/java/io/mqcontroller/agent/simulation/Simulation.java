@@ -41,6 +41,7 @@ public final class Simulation {
     private final SortedMap<NodeId, SimController> controllers = new TreeMap<>();
     private final SortedMap<String, SimBroker> brokers = new TreeMap<>();
     private final List<GroupKey> groups = new ArrayList<>();
+    private final QuietTopic quietTopic = new QuietTopic();
     private final SimNetwork network;
     private final Invariants invariants;
     private final Chance clients;
@@ -216,6 +217,8 @@ public final class Simulation {
             return all.stream().filter(SimBroker::isMaster).count() == 1
                     && all.stream().allMatch(Simulation::hasAddressAsMaster)
                     && all.stream()
+                            .allMatch(broker -> broker.queue().equals(all.get(0).queue()))
+                    && all.stream()
                             .allMatch(broker ->
                                     broker.isMaster() || broker.replication().isAligned())
                     && (all.stream().anyMatch(SimBroker::wereEpochsMistaken)
@@ -275,6 +278,10 @@ public final class Simulation {
 
     SimNetwork network() {
         return network;
+    }
+
+    QuietTopic quietTopic() {
+        return quietTopic;
     }
 
     FaultInjector faults() {

@@ -44,6 +44,10 @@ final class Writes {
         acking = new TreeSet<>(members);
     }
 
+    boolean waitsFor(long member) {
+        return acking.contains(member);
+    }
+
     void use(AckRule newRule) {
         rule = newRule;
     }
@@ -56,6 +60,7 @@ final class Writes {
             return;
         }
         simulation.count(Counter.WRITES_TAKEN);
+        simulation.quietTopic().onStored(number, log.queue().end());
         log.append(number);
         long flushUs = broker.chance.between(100, simulation.plan().maxFlushMs() * 1_000);
         pending.add(new Pending(log.size() - 1, number, simulation.time().nowUs() + flushUs));

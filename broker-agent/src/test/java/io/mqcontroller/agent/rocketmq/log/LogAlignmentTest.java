@@ -30,7 +30,7 @@ class LogAlignmentTest {
         assertEquals(Optional.empty(), old.alignedWith(new NumberLog(0, List.of(9L), EPOCHS, true)));
         List<Start> before = List.of(new Start(0, 0), new Start(1, 1));
         assertEquals(
-                Optional.of(new Aligned(0, List.of())),
+                Optional.of(new Aligned(0, List.of(), false)),
                 old.alignedWith(new NumberLog(0, List.of(9L, 8L), before, true)),
                 "who was elected had messages, too");
     }
@@ -46,12 +46,12 @@ class LogAlignmentTest {
     @Test
     void aLastCommonMessageThatHasExpiredOnTheMasterIsNoMismatch() {
         NumberLog master = new NumberLog(3, List.of(0L, 0L, 0L, 4L), EPOCHS, true);
-        assertEquals(Optional.of(new Aligned(3, EPOCHS)), SLAVE.alignedWith(master));
+        assertEquals(Optional.of(new Aligned(3, EPOCHS, true)), SLAVE.alignedWith(master));
     }
 
     @Test
     void cutsWhatTheMasterDoesNotHave() {
         NumberLog master = new NumberLog(0, List.of(1L, 2L, 4L), List.of(new Start(1, 0), new Start(2, 2)), true);
-        assertEquals(Optional.of(new Aligned(2, EPOCHS)), SLAVE.alignedWith(master));
+        assertEquals(Optional.of(new Aligned(2, EPOCHS, false)), SLAVE.alignedWith(master));
     }
 }

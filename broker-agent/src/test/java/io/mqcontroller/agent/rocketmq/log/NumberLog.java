@@ -24,15 +24,16 @@ public record NumberLog(long begin, List<Long> messages, List<Start> starts, boo
      * A slave's log as it is when copying begins.
      *
      * @param keep up to where the log stays
+     * @param known whether the master once had all that is truncated
      */
-    public record Aligned(int keep, List<Start> epochs) {}
+    public record Aligned(int keep, List<Start> epochs, boolean known) {}
 
     /** @return empty if it can't be made to agree with that of this broker now */
     public Optional<Aligned> alignedWith(NumberLog master) {
         try {
             return new LogAlignment(this, starts, master)
                     .plan()
-                    .map(plan -> new Aligned((int) plan.keep(), plan.epochs()));
+                    .map(plan -> new Aligned((int) plan.keep(), plan.epochs(), plan.known()));
         } catch (LogAlignment.ImpossibleException e) {
             return Optional.empty();
         } catch (IOException | InterruptedException e) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.simulation.invariant;
 
 import io.mqcontroller.controller.state.GroupKey;
+import java.util.SortedMap;
 
 /** A broker, as the invariants see it. */
 public interface Broker {
@@ -32,6 +33,15 @@ public interface Broker {
 
     /** Whether its log has this message there, or it is old enough to have been removed. */
     boolean holds(int offset, long message);
+
+    /** Whether the message at this offset is old enough to have been removed. */
+    boolean hasExpired(int offset);
+
+    /** Whether its agent has saved this message before a truncation. */
+    boolean hasSaved(long message);
+
+    /** For each offset of its consume queue, the offset of the message in the log. */
+    SortedMap<Integer, Integer> queue();
 
     /** The message of its log there. */
     long messageAt(int offset);

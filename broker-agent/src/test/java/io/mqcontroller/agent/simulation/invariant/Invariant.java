@@ -49,6 +49,12 @@ public interface Invariant {
     /** The broker's machine has lost the end of the log, which had this size before. */
     default void onLogLost(Broker broker, int sizeBefore) {}
 
+    /** The master has deleted its topic with the queue. */
+    default void onTopicDeleted(Broker broker) {}
+
+    /** The broker is about to truncate its log to this size. */
+    default void beforeCut(Broker broker, int keep) {}
+
     /** The broker has cut its log, which had this size before, to agree with its master's. */
     default void onCut(Broker broker, int sizeBefore) {}
 

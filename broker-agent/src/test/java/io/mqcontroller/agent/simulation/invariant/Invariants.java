@@ -43,6 +43,8 @@ public final class Invariants {
                 new LeaseWithinItsGrant(driftPpm),
                 new SwitchOverLosesNothing(brokers),
                 new OldLogSurvives(),
+                new QueueOffsetsSurvive(),
+                new TruncatedIsSaved(),
                 new LogsAreAlike(),
                 new EpochsAreAlike()));
         rules.removeIf(rule -> without.contains(rule.getClass()));
@@ -108,6 +110,14 @@ public final class Invariants {
 
     public void onLogLost(Broker broker, int sizeBefore) {
         each(rule -> rule.onLogLost(broker, sizeBefore));
+    }
+
+    public void onTopicDeleted(Broker broker) {
+        each(rule -> rule.onTopicDeleted(broker));
+    }
+
+    public void beforeCut(Broker broker, int keep) {
+        each(rule -> rule.beforeCut(broker, keep));
     }
 
     public void onCut(Broker broker, int sizeBefore) {

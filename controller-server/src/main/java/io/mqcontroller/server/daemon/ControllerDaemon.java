@@ -51,6 +51,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -125,10 +126,17 @@ final class ControllerDaemon implements AutoCloseable {
      * @throws io.mqcontroller.raft.core.LogDamagedException if the parts of the store do not fit together
      */
     static ControllerDaemon start(Loaded loaded, String version, FaultHandler faults) throws IOException {
+        return start(loaded, version, faults, Optional.empty());
+    }
+
+    /** @param routed in a name server's process: the broker names for which that knows a master */
+    static ControllerDaemon start(
+            Loaded loaded, String version, FaultHandler faults, Optional<Supplier<Set<String>>> routed)
+            throws IOException {
         ControllerDaemon daemon = new ControllerDaemon(loaded, version, faults);
         loaded.notices().forEach(LOG::info);
         try {
-            daemon.startParts();
+            daemon.startParts(routed);
         } catch (IOException | RuntimeException | Error e) {
             daemon.close();
             throw e;
@@ -144,7 +152,7 @@ final class ControllerDaemon implements AutoCloseable {
         return daemon;
     }
 
-    private void startParts() throws IOException {
+    private void startParts(Optional<Supplier<Set<String>>> routed) throws IOException {
         AccessMetrics accessMetrics = new AccessMetrics(metrics);
         DaemonSecurity security = new DaemonSecurity(loaded, blockingCalls, accessMetrics);
         accessMetrics.watch(security.access().enforcement()::isInForce, security.tls()::validUntil);
@@ -193,6 +201,7 @@ final class ControllerDaemon implements AutoCloseable {
         List<HealthCheck> ready = new ArrayList<>(
                 Health.ready(alive, status, membership::state, () -> stopping, drained::get, config.store()));
         ready.addAll(security.checks());
+        routed.ifPresent(names -> ready.add(RoutesCheck.of(loop, status, names)));
         ProblemReporter problems = new ProblemReporter(loop::view, live::expectsOneReplica, System::currentTimeMillis);
         new GroupProblemMetrics(metrics, loop::view, problems);
         ControllerMembers members = new ControllerMembers(config.cluster(), SettingsOf.advertised(config), status);

@@ -11,11 +11,16 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * {@code mqnamesrv}: Apache's name server, as released, and in the same process a controller of ours when its configuration says
@@ -54,9 +59,10 @@ public final class NamesrvMain {
             System.exit(WRONG_CONFIGURATION);
         }
         ClassLoader loader = controllerLoader(System.getProperty(CONTROLLER_PATH, ""));
-        Callable<AutoCloseable> controller = prepare(loader, file.get());
+        AtomicReference<Object> nameServer = new AtomicReference<>();
+        Callable<AutoCloseable> controller = prepare(loader, file.get(), () -> routed(nameServer.get()));
         // Not "main": that would start Apache's own controller as well.
-        call(NAME_SERVER, "main0", args);
+        nameServer.set(call(NAME_SERVER, "main0", args));
         try {
             AutoCloseable running = inside(loader, controller);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(running), "stop-controller"));
@@ -139,11 +145,12 @@ public final class NamesrvMain {
     }
 
     @SuppressWarnings("unchecked")
-    private static Callable<AutoCloseable> prepare(ClassLoader loader, String file) throws Exception {
+    private static Callable<AutoCloseable> prepare(ClassLoader loader, String file, Supplier<Set<String>> routed)
+            throws Exception {
         try {
             return inside(loader, () -> (Callable<AutoCloseable>) loader.loadClass(CONTROLLER)
-                    .getMethod("prepare", String.class)
-                    .invoke(null, file));
+                    .getMethod("prepare", String.class, Supplier.class)
+                    .invoke(null, file, routed));
         } catch (InvocationTargetException e) {
             System.err.println("mqnamesrv: " + e.getCause().getMessage());
             System.exit(WRONG_CONFIGURATION);
@@ -163,8 +170,28 @@ public final class NamesrvMain {
         }
     }
 
-    private static void call(String type, String method, String[] args) throws ReflectiveOperationException {
-        Class.forName(type).getMethod(method, String[].class).invoke(null, (Object) args);
+    /** The broker names for which the name server knows a master, which has the id 0 there. */
+    private static Set<String> routed(Object nameServer) {
+        try {
+            Object clusters = get(get(nameServer, "getRouteInfoManager"), "getAllClusterInfo");
+            Set<String> names = new HashSet<>();
+            for (Map.Entry<?, ?> group : ((Map<?, ?>) get(clusters, "getBrokerAddrTable")).entrySet()) {
+                if (((Map<?, ?>) get(group.getValue(), "getBrokerAddrs")).containsKey(0L)) {
+                    names.add(group.getKey().toString());
+                }
+            }
+            return names;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the routes of this release's name server cannot be read", e);
+        }
+    }
+
+    private static Object get(Object from, String getter) throws ReflectiveOperationException {
+        return from.getClass().getMethod(getter).invoke(from);
+    }
+
+    private static Object call(String type, String method, String[] args) throws ReflectiveOperationException {
+        return Class.forName(type).getMethod(method, String[].class).invoke(null, (Object) args);
     }
 
     private static void stop(AutoCloseable controller) {

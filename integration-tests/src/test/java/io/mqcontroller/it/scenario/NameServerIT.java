@@ -1,5 +1,7 @@
 package io.mqcontroller.it.scenario;
 
+import io.mqcontroller.it.remoting.Answer;
+import io.mqcontroller.it.controller.ControllerClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,11 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three name servers, each with a controller in its process, as the deployment document of RocketMQ shows them. */
 class NameServerIT {
+    private static final int GET_ROUTE = 105;
+
     @TempDir
     Path folder;
 
     @Test
-    void controllersInNameServersSwitchMastersAndLosingMostCostsOnlyThat() {
+    void controllersInNameServersSwitchMastersAndLosingMostCostsOnlyThat() throws IOException {
         try (TestCluster cluster = TestCluster.of("namesrv")
                 .kind(ControllerKind.OURS_IN_NAME_SERVER)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -46,6 +50,11 @@ class NameServerIT {
             try (Workload workload = Workload.start(cluster)) {
                 workload.awaitMore(100);
                 cluster.controllers().startAll();
+                cluster.await("a restarted name server is ready", 90, nodes.get(0)::isReady);
+                try (ControllerClient names = new ControllerClient(cluster.nameServer().address().split(";")[0])) {
+                    Answer route = names.call(GET_ROUTE, Map.of("topic", cluster.groupName(), "acceptStandardJsonOnly", "true"), "");
+                    assertEquals(0, route.code(), route::remark);
+                }
                 GroupView after = cluster.awaitAllInSync();
                 assertEquals(before.master(), after.master());
                 assertEquals(before.masterEpoch(), after.masterEpoch());

@@ -3,6 +3,7 @@ package io.mqcontroller.server.tls;
 import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.controller.config.TlsSource;
+import io.mqcontroller.proto.config.CertificateNames;
 import io.mqcontroller.server.port.PortTls;
 import io.mqcontroller.wire.tls.ToolTls;
 import io.netty.channel.Channel;

@@ -1,4 +1,4 @@
-package io.mqcontroller.server.tls;
+package io.mqcontroller.proto.config;
 
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -11,13 +11,13 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /** Reads for whom a certificate stands: its alternative names, and its common name. */
-final class CertificateNames {
+public final class CertificateNames {
     /** Of alternative names: e-mail, DNS, URI and IP address, which all are texts. */
     private static final Set<Integer> TEXTS = Set.of(1, 2, 6, 7);
 
     private CertificateNames() {}
 
-    static List<String> of(X509Certificate certificate) {
+    public static List<String> of(X509Certificate certificate) {
         List<String> names = new ArrayList<>();
         try {
             Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();

@@ -2,8 +2,6 @@ package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
-import io.mqcontroller.controller.config.CertificateRole;
-import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.server.access.Caller.Proof;
 import io.mqcontroller.server.access.Users.User;
 import io.mqcontroller.server.port.LogThrottle;
@@ -30,14 +28,10 @@ import org.slf4j.LoggerFactory;
  * waits.
  */
 public final class AccessControl {
-    /** Begin of the names that {@code mqctl cert} puts into certificates, followed by cluster, role and name. */
-    public static final String OWN_SCHEME = "mqcontroller://";
-
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
     private static final LogThrottle AUDIT_THROTTLE = new LogThrottle(1_000);
 
-    private final String cluster;
-    private final List<CertificateRole> certificates;
+    private final CertificateRoles certificates;
     private final SortedSet<Integer> whitelist;
     private final Enforcement enforcement;
     private final Refusals refusals = new Refusals();
@@ -63,8 +57,7 @@ public final class AccessControl {
             Function<Channel, List<String>> namesInCertificate,
             AccessObserver observer,
             LongSupplier clockMs) {
-        this.cluster = cluster;
-        this.certificates = settings.certificates();
+        this.certificates = new CertificateRoles(cluster, settings.certificates());
         this.whitelist = new TreeSet<>(settings.whitelist());
         this.users = users;
         this.enforcement = enforcement;
@@ -147,30 +140,13 @@ public final class AccessControl {
         return unknown.encrypted() ? certified(unknown, namesInCertificate.apply(channel)) : unknown;
     }
 
-    /** The caller by the names in his certificate, of which the first with a role counts. */
+    /** The caller by the names in its certificate. */
     Caller certified(Caller caller, List<String> names) {
-        for (String name : names) {
-            Optional<UserRole> role = roleOf(name);
-            if (role.isPresent()) {
-                return caller.as(role.get(), name.substring(name.lastIndexOf('/') + 1), Proof.CERTIFICATE);
-            }
-        }
-        return names.isEmpty() ? caller : caller.because("no role for the certificate of " + names.get(0));
-    }
-
-    private Optional<UserRole> roleOf(String name) {
-        if (name.startsWith(OWN_SCHEME)) {
-            String[] parts = name.substring(OWN_SCHEME.length()).split("/");
-            return parts.length == 3 && parts[0].equals(cluster)
-                    ? List.of(UserRole.values()).stream()
-                            .filter(role -> role.name().toLowerCase(Locale.ROOT).equals(parts[1]))
-                            .findFirst()
-                    : Optional.empty();
-        }
-        return certificates.stream()
-                .filter(role -> role.matches(name))
-                .map(CertificateRole::role)
-                .findFirst();
+        return certificates
+                .holderOf(names)
+                .map(holder -> caller.limitedTo(holder.group()).as(holder.role(), holder.name(), Proof.CERTIFICATE))
+                .orElseGet(() ->
+                        names.isEmpty() ? caller : caller.because("no role for the certificate of " + names.get(0)));
     }
 
     /**

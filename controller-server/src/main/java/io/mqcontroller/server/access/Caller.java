@@ -1,6 +1,7 @@
 package io.mqcontroller.server.access;
 
 import io.mqcontroller.controller.config.UserRole;
+import io.mqcontroller.proto.config.GroupLimit;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,13 +13,21 @@ import java.util.Optional;
  * @param name under which he is known; for somebody unknown what is wrong with his proof, or an empty text
  * @param encrypted whether the connection is, so that nobody else can have seen the proof
  * @param remote his address
+ * @param group to which the certificate of the connection limits a broker, whatever else it proves; empty: no limit
  */
-public record Caller(Optional<UserRole> role, String name, Proof proof, boolean encrypted, String remote) {
+public record Caller(
+        Optional<UserRole> role,
+        String name,
+        Proof proof,
+        boolean encrypted,
+        String remote,
+        Optional<GroupLimit> group) {
     public Caller {
         Objects.requireNonNull(role, "role");
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(proof, "proof");
         Objects.requireNonNull(remote, "remote");
+        Objects.requireNonNull(group, "group");
     }
 
     /** By what somebody has proved who he is. */
@@ -33,17 +42,36 @@ public record Caller(Optional<UserRole> role, String name, Proof proof, boolean 
 
     /** Somebody who has proved nothing. */
     public static Caller unknown(boolean encrypted, String remote) {
-        return new Caller(Optional.empty(), "", Proof.NONE, encrypted, remote);
+        return new Caller(Optional.empty(), "", Proof.NONE, encrypted, remote, Optional.empty());
     }
 
     /** The same connection, with another proof. */
     public Caller as(UserRole provedRole, String provedName, Proof by) {
-        return new Caller(Optional.of(provedRole), provedName, by, encrypted, remote);
+        return new Caller(Optional.of(provedRole), provedName, by, encrypted, remote, group);
     }
 
     /** The same connection, with a proof that is worth nothing. */
     public Caller because(String wrong) {
-        return new Caller(Optional.empty(), wrong, Proof.NONE, encrypted, remote);
+        return new Caller(Optional.empty(), wrong, Proof.NONE, encrypted, remote, group);
+    }
+
+    Caller limitedTo(Optional<GroupLimit> limit) {
+        return new Caller(role, name, proof, encrypted, remote, limit);
+    }
+
+    /** The caller of a request about this group: a broker whose certificate is for another group has no role. */
+    public Caller inGroup(String cluster, String brokerName) {
+        return isBroker() && group.isPresent() && !group.get().allows(cluster, brokerName)
+                ? because("the certificate is limited to the group " + group.get())
+                : this;
+    }
+
+    public boolean isCertifiedBroker() {
+        return proof == Proof.CERTIFICATE && isBroker();
+    }
+
+    private boolean isBroker() {
+        return role.isPresent() && role.get() == UserRole.BROKER;
     }
 
     /** For logs and the history: the address alone for somebody unknown. */

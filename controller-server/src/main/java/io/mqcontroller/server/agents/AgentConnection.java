@@ -134,7 +134,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         long startedNanos = System.nanoTime();
         int weight = frame.hasOperator() ? OPERATOR_WEIGHT : 1;
         connection.beginRequest(weight);
-        if (frame.hasProof()) {
+        // As in RocketMQ's protocol, a broker's certificate decides. Its secret may be one that only its group knows.
+        if (frame.hasProof() && !(ofAgent && caller.isCertifiedBroker())) {
             caller = router.proved(caller, frame.getProof(), challenge);
             requests = router.requestsOf(id, hello, caller);
         }

@@ -188,7 +188,7 @@ final class AgentRouter {
                 ? frame.getOperator().getKindCase().name()
                 : frame.getKindCase().name();
         return access.refusal(
-                caller,
+                ClientRights.callerOf(frame, caller),
                 ClientRights.of(frame),
                 request.toLowerCase(Locale.ROOT).replace('_', ' '),
                 () -> speaker(frame, caller));

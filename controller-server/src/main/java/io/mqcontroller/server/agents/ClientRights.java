@@ -1,8 +1,11 @@
 package io.mqcontroller.server.agents;
 
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Right;
+import java.util.Optional;
 
 /** Which right each request of agents and tools needs. Without an entry for a new request this does not compile. */
 final class ClientRights {
@@ -19,6 +22,30 @@ final class ClientRights {
             case MEMBERSHIP, SWITCH_OVER, DRAIN -> Right.OPERATE;
             case OPERATOR -> of(frame.getOperator());
         };
+    }
+
+    /** The group that a broker's request is about; empty for a request about none, and for those of operators. */
+    static Optional<GroupName> groupOf(ClientFrame frame) {
+        return switch (frame.getKindCase()) {
+            case NEXT_BROKER_ID -> Optional.of(frame.getNextBrokerId().getGroup());
+            case APPLY_BROKER_ID -> Optional.of(frame.getApplyBrokerId().getGroup());
+            case REGISTER -> Optional.of(frame.getRegister().getGroup());
+            case HEARTBEAT -> Optional.of(frame.getHeartbeat().getGroup());
+            case ALTER_SYNC_STATE_SET ->
+                Optional.of(frame.getAlterSyncStateSet().getGroup());
+            case BROKER_ENDED -> Optional.of(frame.getBrokerEnded().getGroup());
+            case ELECT_MASTER -> Optional.of(frame.getElectMaster().getGroup());
+            case GROUP -> Optional.of(frame.getGroup().getGroup());
+            case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR ->
+                Optional.empty();
+        };
+    }
+
+    /** The caller as far as this request is concerned: a broker's certificate may be for another group. */
+    static Caller callerOf(ClientFrame frame, Caller ofConnection) {
+        return groupOf(frame)
+                .map(group -> ofConnection.inGroup(group.getCluster(), group.getBrokerName()))
+                .orElse(ofConnection);
     }
 
     private static Right of(OperatorRequest request) {

@@ -7,6 +7,7 @@ import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.raft.transport.PeerSecurity;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.CertificateRoles;
 import io.mqcontroller.server.tls.ControllerTls;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
@@ -14,18 +15,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Protects the connections between the controllers: TLS where it is switched on, and proofs by a certificate for the member's id or
- * host, or by {@code innerClientAuthenticationCredentials}.
+ * Protects the connections between the controllers: TLS where it is switched on, and authentication by a controller's
+ * certificate or by {@code innerClientAuthenticationCredentials}.
  */
 final class MemberSecurity implements PeerSecurity {
     private final ControllerConfig config;
     private final ControllerTls tls;
     private final AccessControl access;
+    private final CertificateRoles roles;
 
     MemberSecurity(ControllerConfig config, ControllerTls tls, AccessControl access) {
         this.config = config;
         this.tls = tls;
         this.access = access;
+        roles = new CertificateRoles(config.cluster(), config.access().certificates());
     }
 
     @Override
@@ -41,15 +44,7 @@ final class MemberSecurity implements PeerSecurity {
 
     private boolean isOf(List<String> names, NodeId peer) {
         Optional<String> host = Optional.ofNullable(config.members().get(peer)).map(HostPort::host);
-        return isOf(names, config.cluster(), peer, host);
-    }
-
-    /** A certificate of {@code mqctl cert} names its member, and others may have the same host. */
-    static boolean isOf(List<String> names, String cluster, NodeId peer, Optional<String> host) {
-        if (names.stream().anyMatch(name -> name.startsWith(AccessControl.OWN_SCHEME))) {
-            return names.contains(AccessControl.OWN_SCHEME + cluster + "/controller/" + peer);
-        }
-        return host.isPresent() && names.stream().anyMatch(host.get()::equalsIgnoreCase);
+        return roles.isOfMember(names, peer.value(), host);
     }
 
     @Override

@@ -22,6 +22,13 @@ final class CallerOfRequest {
     }
 
     Caller of(IncomingFrame frame, Right needed) {
+        if (ofConnection.group().isPresent() && frame.code() != RequestCode.GET_METADATA_INFO) {
+            // A request without a cluster is about the certificate's: see Requests.
+            String named = textOf(frame, Field.CLUSTER_NAME);
+            return ofConnection.inGroup(
+                    named.isEmpty() ? ofConnection.group().get().cluster().orElse("") : named,
+                    textOf(frame, Field.BROKER_NAME));
+        }
         if (ofConnection.role().isPresent() || !frame.has(Field.ACCESS_KEY)) {
             return ofConnection;
         }
@@ -33,6 +40,10 @@ final class CallerOfRequest {
         return needed == Right.OPERATE && signed.role().isPresent() && isOld(frame)
                 ? ofConnection.because("the request was signed more than five minutes ago, or the clocks differ")
                 : signed;
+    }
+
+    private static String textOf(IncomingFrame frame, Field field) {
+        return frame.has(field) && !frame.isUnreadable(field) ? frame.text(field) : "";
     }
 
     private static boolean isOld(IncomingFrame frame) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.remoting;
 
 import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Right;
@@ -59,7 +60,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         this.router = router;
         this.settings = settings;
         this.observer = observer;
-        requests = new Requests(id);
+        requests = new Requests(id, ofConnection.group().flatMap(GroupLimit::cluster));
     }
 
     @Override

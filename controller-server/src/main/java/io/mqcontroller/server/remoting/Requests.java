@@ -29,9 +29,12 @@ final class Requests {
     private static final long DEFAULT_HEARTBEAT_TIMEOUT_MS = 10_000;
 
     private final ConnectionId connection;
+    private final Optional<String> defaultCluster;
     private GroupKey lastGroup = new GroupKey("", "");
 
-    Requests(ConnectionId connection) {
+    /** @param defaultCluster of requests that name none: the one to which the broker's certificate limits it */
+    Requests(ConnectionId connection, Optional<String> defaultCluster) {
+        this.defaultCluster = defaultCluster;
         this.connection = connection;
     }
 
@@ -122,7 +125,7 @@ final class Requests {
                 || frame.has(Field.CLUSTER_NAME)
                         && !frame.text(Field.CLUSTER_NAME).isEmpty();
         return new GroupRef(
-                named ? Optional.of(name(frame, Field.CLUSTER_NAME)) : Optional.empty(), brokerName, connection);
+                named ? Optional.of(name(frame, Field.CLUSTER_NAME)) : defaultCluster, brokerName, connection);
     }
 
     private static SortedSet<BrokerId> idsToClean(IncomingFrame frame) throws BadRequestException {

@@ -264,7 +264,9 @@ public final class ControllerTls implements PortTls {
 
     /** The names in the certificate of a controller that was dialled; none if it was not checked. */
     public List<String> namesOfController(Channel channel) {
-        return now.settings().verifiesControllers()
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        // The handshake of an accepted connection lets any certificate through: see ClientTrust.
+        return tls != null && tls.engine().getUseClientMode() && now.settings().verifiesControllers()
                 ? certificate(channel)
                         .map(chain -> CertificateNames.of(chain[0]))
                         .orElse(List.of())

@@ -15,6 +15,7 @@ import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
+import io.mqcontroller.proto.controller.Candidacy;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.ClusterRequest;
@@ -161,7 +162,18 @@ public final class ControllerCodec {
                 .setPromotion(PromotionReport.newBuilder()
                         .setWaiting(heartbeat.promotion().waiting())
                         .setNoWritesSinceEpoch(heartbeat.promotion().noWritesSinceEpoch()))
+                .setCandidacy(candidacy())
                 .build();
+    }
+
+    private Candidacy.Builder candidacy() {
+        Candidacy.Builder candidacy = Candidacy.newBuilder();
+        replica.logExtent().ifPresent(log -> candidacy
+                .setMinOffset(log.minOffset())
+                .setDurableOffset(log.durableOffset())
+                .setBacklogOffset(log.backlogOffset())
+                .setTailKept(log.tailKept()));
+        return candidacy;
     }
 
     private static String truncated(String text) {

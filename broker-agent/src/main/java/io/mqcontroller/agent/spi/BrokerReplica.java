@@ -100,6 +100,11 @@ public interface BrokerReplica {
      */
     CompletionStage<byte[]> askPeer(String address, byte[] question, long timeoutMs);
 
+    /** Which part of the log the replica holds; empty if unknown. Called for each heartbeat, from any thread. */
+    default Optional<LogExtent> logExtent() {
+        return Optional.empty();
+    }
+
     /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */
     default Optional<BrokerRelease> release() {
         return Optional.empty();

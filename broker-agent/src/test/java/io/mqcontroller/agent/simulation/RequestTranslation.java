@@ -20,6 +20,7 @@ import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
@@ -126,6 +127,7 @@ final class RequestTranslation {
                 h.registeredMs(),
                 h.masterGone(),
                 new PromotionReport(h.promotion().waiting(), mutant.noWritesSinceEpoch(h)),
+                Candidacy.UNKNOWN,
                 connection);
     }
 

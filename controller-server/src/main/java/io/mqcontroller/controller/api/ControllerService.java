@@ -2,6 +2,7 @@ package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
@@ -149,6 +150,7 @@ public interface ControllerService {
             long registeredMs,
             boolean masterGone,
             PromotionReport promotion,
+            Candidacy candidacy,
             ConnectionId connection) {
         public AgentHeartbeat {
             Objects.requireNonNull(group, "group");
@@ -160,6 +162,7 @@ public interface ControllerService {
             Objects.requireNonNull(unfit, "unfit");
             Objects.requireNonNull(status, "status");
             Objects.requireNonNull(promotion, "promotion");
+            Objects.requireNonNull(candidacy, "candidacy");
             Objects.requireNonNull(handOver, "handOver");
             Objects.requireNonNull(connection, "connection");
         }

@@ -97,6 +97,7 @@ public final class HeartbeatRelay {
                 life.fitness,
                 life.haAddress,
                 life.highestEpoch,
-                "");
+                "",
+                life.candidacy);
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.liveness;
 
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import java.util.Objects;
@@ -31,11 +32,13 @@ public record HeartbeatReport(
         Fitness fitness,
         String haAddress,
         int knownMasterEpoch,
-        String host) {
+        String host,
+        Candidacy candidacy) {
     public HeartbeatReport {
         Objects.requireNonNull(fitness, "fitness");
         Objects.requireNonNull(haAddress, "haAddress");
         Objects.requireNonNull(host, "host");
+        Objects.requireNonNull(candidacy, "candidacy");
     }
 
     /** The same heartbeat of a replica whose epochs are not known. */
@@ -54,6 +57,7 @@ public record HeartbeatReport(
                 fitness,
                 haAddress,
                 -1,
-                host);
+                host,
+                candidacy);
     }
 }

@@ -9,6 +9,8 @@ package io.mqcontroller.controller.liveness;
  * @param introductionGraceMs a replica that registered or asked for an election counts as alive this long before its
  *     first heartbeat; a master that restarts has this long to come back, and one with an agent to find a new leader
  * @param maxReplicas in the table, registered or not, so that unknown brokers can't fill the memory
+ * @param restartWaitMs from the first heartbeat of a restarted replica, for how long an election waits for members with a
+ *     longer log
  */
 public record LivenessSettings(
         long connectionLossGraceMs,
@@ -16,11 +18,24 @@ public record LivenessSettings(
         long minTimeoutMs,
         long maxTimeoutMs,
         long introductionGraceMs,
-        int maxReplicas) {
-    public static final LivenessSettings DEFAULT = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 200_000);
+        int maxReplicas,
+        long restartWaitMs) {
+    public static final LivenessSettings DEFAULT =
+            new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 200_000, 20_000);
 
     public LivenessSettings withConnectionLossGraceMs(long graceMs) {
         return new LivenessSettings(
-                graceMs, defaultTimeoutMs, minTimeoutMs, maxTimeoutMs, introductionGraceMs, maxReplicas);
+                graceMs, defaultTimeoutMs, minTimeoutMs, maxTimeoutMs, introductionGraceMs, maxReplicas, restartWaitMs);
+    }
+
+    public LivenessSettings withRestartWaitMs(long waitMs) {
+        return new LivenessSettings(
+                connectionLossGraceMs,
+                defaultTimeoutMs,
+                minTimeoutMs,
+                maxTimeoutMs,
+                introductionGraceMs,
+                maxReplicas,
+                waitMs);
     }
 }

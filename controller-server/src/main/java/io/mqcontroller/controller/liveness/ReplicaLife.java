@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.liveness;
 
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.raft.core.NodeId;
@@ -21,6 +22,10 @@ final class ReplicaLife {
     long timeoutMs;
     Fitness fitness = Fitness.FIT;
     String haAddress = "";
+    Candidacy candidacy = Candidacy.UNKNOWN;
+
+    /** Until when an election waits for other members, if this replica may have lost the end of its log. */
+    long waitUntilMs = NEVER;
 
     /** Host from which its heartbeats came to this member, or "". */
     String host = "";
@@ -70,11 +75,14 @@ final class ReplicaLife {
         maxOffset = -1;
         maxOffsetBefore = -1;
         confirmOffset = -1;
+        candidacy = Candidacy.UNKNOWN;
         reported = false;
     }
 
     ReplicaReport report(long nowMs) {
-        return new ReplicaReport(alive, epoch, highestEpoch, maxOffset, priority, silentMs(nowMs), fitness);
+        long waitLeftMs = waitUntilMs > nowMs ? waitUntilMs - nowMs : 0;
+        return new ReplicaReport(
+                alive, epoch, highestEpoch, maxOffset, priority, silentMs(nowMs), fitness, candidacy, waitLeftMs);
     }
 
     /** Time since the newest heartbeat, or -1 without one. */

@@ -455,6 +455,10 @@ public final class ReplicaLiveness {
         life.fitness = report.fitness();
         life.haAddress = life.haAddress.equals(report.haAddress()) ? life.haAddress : report.haAddress();
         life.host = report.host().isEmpty() || report.host().equals(life.host) ? life.host : report.host();
+        life.candidacy = life.candidacy.equals(report.candidacy()) ? life.candidacy : report.candidacy();
+        if (!life.reported) {
+            life.waitUntilMs = report.heardAtMs() + settings.restartWaitMs();
+        }
         life.reported = true;
     }
 

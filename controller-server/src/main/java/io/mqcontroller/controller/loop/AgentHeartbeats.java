@@ -176,7 +176,8 @@ final class AgentHeartbeats {
                 fitnessOf(heartbeat),
                 heartbeat.haAddress(),
                 heartbeat.knownMasterEpoch(),
-                "");
+                "",
+                heartbeat.candidacy());
     }
 
     private static Fitness fitnessOf(AgentHeartbeat heartbeat) {

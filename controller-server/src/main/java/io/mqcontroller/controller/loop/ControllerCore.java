@@ -41,6 +41,7 @@ import io.mqcontroller.controller.reports.GroupInspection;
 import io.mqcontroller.controller.reports.GroupProblemFinder;
 import io.mqcontroller.controller.reports.GroupReporter;
 import io.mqcontroller.controller.reports.SlaveLags;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
@@ -342,7 +343,8 @@ public final class ControllerCore {
                 Fitness.FIT,
                 "",
                 -1,
-                heartbeat.connection().host());
+                heartbeat.connection().host(),
+                Candidacy.UNKNOWN);
         heartbeats.hearUnanswered(report, consensus.self());
         observer.onHeartbeat(false);
         forwarding.heard(new ReplicaKey(heartbeat.group(), heartbeat.id()));

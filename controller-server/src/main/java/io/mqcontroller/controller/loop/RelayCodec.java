@@ -3,6 +3,7 @@ package io.mqcontroller.controller.loop;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.liveness.LivenessRelay;
@@ -59,7 +60,8 @@ final class RelayCodec {
                     fitness(h),
                     h.getHaAddress(),
                     h.getKnownMasterEpoch(),
-                    ""));
+                    "",
+                    Candidacy.UNKNOWN));
         }
         return new Relay(heartbeats, relay.getClosedConnectionsList());
     }

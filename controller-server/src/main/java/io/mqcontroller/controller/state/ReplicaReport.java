@@ -12,15 +12,25 @@ import java.util.Objects;
  * @param priority lower is preferred
  * @param silentMs time since its newest heartbeat, or -1 without one
  * @param fitness as master, as it reports it
+ * @param waitLeftMs for how much longer an election waits for other members, if this replica may have lost the end of its log
  */
 public record ReplicaReport(
-        boolean alive, int epoch, int highestEpoch, long maxOffset, int priority, long silentMs, Fitness fitness) {
+        boolean alive,
+        int epoch,
+        int highestEpoch,
+        long maxOffset,
+        int priority,
+        long silentMs,
+        Fitness fitness,
+        Candidacy candidacy,
+        long waitLeftMs) {
     /** The report of a replica without a heartbeat. */
     public static final ReplicaReport NEVER_HEARD =
-            new ReplicaReport(false, -1, -1, -1, Integer.MAX_VALUE, -1, Fitness.FIT);
+            new ReplicaReport(false, -1, -1, -1, Integer.MAX_VALUE, -1, Fitness.FIT, Candidacy.UNKNOWN, 0);
 
     public ReplicaReport {
         Objects.requireNonNull(fitness, "fitness");
+        Objects.requireNonNull(candidacy, "candidacy");
     }
 
     /** Whether it is alive and may win an election at all. */

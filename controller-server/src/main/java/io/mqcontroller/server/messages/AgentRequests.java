@@ -19,6 +19,7 @@ import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
@@ -138,7 +139,17 @@ public final class AgentRequests {
                                 0,
                                 "promotion.no_writes_since_epoch",
                                 request.getPromotion().getNoWritesSinceEpoch())),
+                candidacy(request.getCandidacy()),
                 connection);
+    }
+
+    private static Candidacy candidacy(io.mqcontroller.proto.controller.Candidacy said) {
+        return new Candidacy(
+                said.hasMinOffset() ? Math.max(-1, said.getMinOffset()) : -1,
+                said.hasDurableOffset() ? Math.max(-1, said.getDurableOffset()) : -1,
+                said.hasBacklogOffset() ? Math.max(-1, said.getBacklogOffset()) : -1,
+                said.getTailKept(),
+                said.getAwaitsLease());
     }
 
     public BrokerEnded brokerEnded(BrokerEndedRequest request) throws BadRequestException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Groups;
@@ -45,7 +46,8 @@ class ReplicaLivenessTest {
                 Fitness.FIT,
                 "",
                 -1,
-                "");
+                "",
+                Candidacy.UNKNOWN);
     }
 
     private HeartbeatResult hear(ReplicaKey key, long connection, long atMs) {
@@ -269,7 +271,7 @@ class ReplicaLivenessTest {
 
     @Test
     void strangersCannotFillTheTable() {
-        LivenessSettings small = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 10);
+        LivenessSettings small = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 10, 20_000);
         ReplicaLiveness table = new ReplicaLiveness(SELF, small);
         for (long id = 1; id <= 10; id++) {
             table.hear(beat(new ReplicaKey(Groups.KEY, new BrokerId(id)), 1, 0), SELF, 0);

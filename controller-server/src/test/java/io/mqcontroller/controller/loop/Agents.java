@@ -16,6 +16,7 @@ import io.mqcontroller.controller.loop.CoreHarness.Broker;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,7 @@ final class Agents {
         long registeredMs = 60_000;
         boolean masterGone;
         PromotionReport promotion = PromotionReport.NONE;
+        Candidacy candidacy = Candidacy.UNKNOWN;
 
         /** Whether it reports no role, as during a switch. */
         boolean fenced;
@@ -106,6 +108,7 @@ final class Agents {
                     registeredMs,
                     masterGone,
                     promotion,
+                    candidacy,
                     new ConnectionId(broker.connection));
         }
 

@@ -22,6 +22,7 @@ import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.core.Bytes;
@@ -393,6 +394,7 @@ final class ManyGroups {
                 nowMs,
                 false,
                 PromotionReport.NONE,
+                new Candidacy(0, end, 0, false, true),
                 connection(group, id));
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,8 @@ class RestartTest {
                                         io.mqcontroller.controller.state.Fitness.FIT,
                                         "",
                                         -1,
-                                        "")),
+                                        "",
+                                        Candidacy.UNKNOWN)),
                                 java.util.List.of()),
                         h.nowMs)
                 .toByteArray();

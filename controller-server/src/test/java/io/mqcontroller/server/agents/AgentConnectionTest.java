@@ -18,6 +18,7 @@ import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
@@ -195,6 +196,10 @@ class AgentConnectionTest {
                         .setPromotion(io.mqcontroller.proto.controller.PromotionReport.newBuilder()
                                 .setWaiting(true)
                                 .setNoWritesSinceEpoch(3))
+                        .setCandidacy(io.mqcontroller.proto.controller.Candidacy.newBuilder()
+                                .setMinOffset(0)
+                                .setDurableOffset(80)
+                                .setTailKept(true))
                         .setUnfit("disk\n\"full\"")
                         .setStatus(io.mqcontroller.proto.controller.AgentStatus.newBuilder()
                                 .setFencings(2)
@@ -251,6 +256,7 @@ class AgentConnectionTest {
                         60_000,
                         true,
                         new PromotionReport(true, 3),
+                        new Candidacy(0, 80, -1, true, false),
                         new ConnectionId(1))),
                 agent.service.calls);
     }

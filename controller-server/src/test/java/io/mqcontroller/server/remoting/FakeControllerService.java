@@ -13,6 +13,7 @@ import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
@@ -74,7 +75,7 @@ public final class FakeControllerService implements ControllerService {
         Replica master = GROUP.replicas().get(new BrokerId(1));
         GroupDetails.OfReplica ofMaster = new GroupDetails.OfReplica(
                 master,
-                new ReplicaReport(true, 3, 3, 100, 0, 5, Fitness.FIT),
+                new ReplicaReport(true, 3, 3, 100, 0, 5, Fitness.FIT, Candidacy.UNKNOWN, 0),
                 "",
                 100,
                 10_000,

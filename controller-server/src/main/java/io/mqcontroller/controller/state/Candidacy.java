@@ -1,0 +1,15 @@
+package io.mqcontroller.controller.state;
+
+/**
+ * Holds what an agent reports for elections, besides the end of its commit log. An offset of -1 is not known.
+ *
+ * @param minOffset where the commit log begins
+ * @param durableOffset up to here the commit log is on the disk, so that a restart never finds less
+ * @param backlogOffset no message before it is both unconsumed and unexpired
+ * @param tailKept the last start lost no unflushed message that the broker had confirmed
+ * @param awaitsLease as master it accepts no write under a masterEpoch before it was granted a lease under that epoch
+ */
+public record Candidacy(long minOffset, long durableOffset, long backlogOffset, boolean tailKept, boolean awaitsLease) {
+    /** Of an unmodified broker, or of an agent that does not report this. */
+    public static final Candidacy UNKNOWN = new Candidacy(-1, -1, -1, false, false);
+}

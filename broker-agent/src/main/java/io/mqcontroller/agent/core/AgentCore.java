@@ -91,14 +91,14 @@ public final class AgentCore {
             }
         } else if (event instanceof AgentEvent.Greeted greeted) {
             if (search.onGreeted(greeted)) {
-                heartbeats.soon();
-                masterWatch.onLeaderFound();
-                periodicRequests.askForGroupSoon();
+                onLeaderFound();
             }
         } else if (event instanceof AgentEvent.ConnectionLost lost) {
             if (search.isCurrent(lost.connection())) {
                 search.onLost(lost.reason());
                 forgetRequests();
+            } else {
+                search.onOtherLost(lost.connection());
             }
         } else if (event instanceof AgentEvent.ControllersResolved resolved) {
             search.onAddresses(resolved.addresses());
@@ -150,6 +150,12 @@ public final class AgentCore {
         }
     }
 
+    private void onLeaderFound() {
+        heartbeats.soon();
+        masterWatch.onLeaderFound();
+        periodicRequests.askForGroupSoon();
+    }
+
     private void onTick(BrokerReport report) {
         shared.report = report;
         keeper.onReport();
@@ -166,18 +172,41 @@ public final class AgentCore {
         boolean meant = shared.isRegistered()
                 && asked.brokerId() == shared.brokerId
                 && asked.master() != shared.brokerId
-                && asked.leaseMs() <= shared.settings.leaseMs()
-                && SafetyRules.isBelievable(asked.masterEpoch(), shared.knownMasterEpoch);
+                && asked.leaseMs() <= shared.settings.leaseMs();
+        if (meant && asked.masterEpoch() > shared.knownMasterEpoch) {
+            onEpochClaimed(asked);
+            return;
+        }
         boolean recordedAnother =
                 asked.masterEpoch() == shared.view.masterEpoch() && asked.master() != shared.view.master();
         boolean confirmed = meant && !recordedAnother && asked.masterEpoch() >= shared.knownMasterEpoch;
         if (confirmed) {
-            learn(asked.masterEpoch(), "a peer");
             promises.give(asked);
         }
         shared.actions.add(new AgentAction.AnswerPeer(asked.question(), confirmed, shared.knownMasterEpoch));
     }
 
+    /**
+     * Answers a request under an epoch that no controller has told this agent. Any client of the broker can send one, so the epoch
+     * is never adopted or reported: only the controllers can confirm it. If it is true, the sender needs no more than that this
+     * broker stops relying on its peers' promises. A lease stays valid, because the controllers honour it.
+     */
+    private void onEpochClaimed(AgentEvent.PeerAsked asked) {
+        peers.forget();
+        if (!requests.isWaiting(ControllerRequest.GetGroup.class)) {
+            periodicRequests.askForGroupSoon();
+        }
+        // A promise would fence the recorded master.
+        boolean isMaster = shared.view.master() == shared.brokerId;
+        boolean confirmed = !isMaster || asked.leaseMs() == 0;
+        if (!isMaster) {
+            promises.give(asked);
+        }
+        shared.actions.add(new AgentAction.AnswerPeer(
+                asked.question(), confirmed, confirmed ? asked.masterEpoch() : shared.knownMasterEpoch));
+    }
+
+    /** Takes an epoch from the answer of a peer, which this agent has called at its recorded address. */
     private void learn(int masterEpoch, String from) {
         if (masterEpoch > shared.knownMasterEpoch && SafetyRules.isBelievable(masterEpoch, shared.knownMasterEpoch)) {
             roles.learn(masterEpoch, from);
@@ -224,10 +253,12 @@ public final class AgentCore {
 
     private void onAnswered(AgentEvent.Answered answered) {
         if (!search.isCurrent(answered.connection())) {
-            search.onLateAnswer(answered.connection());
+            if (search.onLateAnswer(answered)) {
+                onLeaderFound();
+            }
             return;
         }
-        Requests.Sent sent = requests.take(answered.request());
+        Requests.Sent sent = requests.onAnswered(answered.request());
         if (sent == null) {
             return;
         }
@@ -306,7 +337,7 @@ public final class AgentCore {
 
     private void advance() {
         if (requests.isOverdue()) {
-            search.onSilent();
+            search.onSilent(requests.oldestSentMs());
             forgetRequests();
         }
         if (search.advance()) {

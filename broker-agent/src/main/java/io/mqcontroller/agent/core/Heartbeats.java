@@ -11,7 +11,8 @@ import java.util.List;
  * writes.
  */
 final class Heartbeats implements AgentTask {
-    private static final int MAX_WAITING = 4;
+    /** Enough for a line that takes seconds, and below the number of requests that a connection queues. */
+    private static final int MAX_WAITING = 16;
 
     private final SharedState shared;
     private final LeaderSearch search;
@@ -67,7 +68,12 @@ final class Heartbeats implements AgentTask {
 
     @Override
     public long dueMs() {
-        return shared.isRegistered() && search.isWithLeader() ? dueMs : Long.MAX_VALUE;
+        return shared.isRegistered() && (search.isWithLeader() || keepsAliveInSilence()) ? dueMs : Long.MAX_VALUE;
+    }
+
+    /** A master that has lost its permit must count as dead, so that a replica that reaches the leader takes over. */
+    private boolean keepsAliveInSilence() {
+        return search.hasSilentLeader() && (!shared.isMaster() || permit.allowedUntilMs() > shared.nowMs);
     }
 
     /**
@@ -126,7 +132,7 @@ final class Heartbeats implements AgentTask {
         AgentSettings settings = shared.settings;
         boolean resigns = shared.resigns();
         Role role = shared.isMaster() ? Role.MASTER : shared.state == AgentState.SLAVE ? Role.SLAVE : Role.FENCED;
-        Requests.Sent sent = requests.ask(new Heartbeat(
+        Heartbeat heartbeat = new Heartbeat(
                 shared.brokerId,
                 settings.address(),
                 settings.haAddress(),
@@ -146,7 +152,8 @@ final class Heartbeats implements AgentTask {
                 handOver(resigns),
                 shared.nowMs - shared.registeredAtMs,
                 shared.isMasterGone(),
-                promotion()));
+                promotion());
+        Requests.Sent sent = search.isWithLeader() ? requests.ask(heartbeat) : requests.askSilentLeader(heartbeat);
         if (report.wantedAckRule() == AckRule.ALL_IN_SYNC) {
             lastStrong = sent.number();
         }

@@ -25,12 +25,16 @@ final class LeaderSearch {
     private static final long HINTS_COUNT_AFTER_MS = 1_500;
 
     /** How often the time for a greeting is doubled. A leader that others name, and that is still too late, counts as silent. */
-    private static final int MORE_TIME = 2;
+    private static final int MORE_TIME = 3;
+
+    /** For how long a leader that has stopped answering still gets heartbeats. */
+    private static final long HEARTBEATS_IN_SILENCE_MS = 5_000;
 
     private static final String NO_ANSWER = "does not answer";
     private static final long NO_CONNECTION = 0;
 
     private final SharedState shared;
+    private final LeaderLatency latency;
     private List<String> configured = List.of();
     /** As the leader has named them last: all of the configured ones may have been replaced. */
     private List<String> members = List.of();
@@ -40,12 +44,17 @@ final class LeaderSearch {
     private int next;
     private String address = "";
     private long connection;
+    private long lastConnection;
     /**
      * To a leader that did not answer in time. It may only be slow, and would take the end of the connection for that of the broker.
      */
     private long leftOpen = NO_CONNECTION;
 
     private String leftAddress = "";
+    /** When the oldest request was sent that the leader at {@link #leftAddress} has not answered. */
+    private long leftUnansweredMs;
+
+    private long dialedMs;
     private Standing standing = Standing.NONE;
     private long dueMs = Long.MAX_VALUE;
     private int dialsInRound;
@@ -79,6 +88,7 @@ final class LeaderSearch {
 
     LeaderSearch(SharedState shared) {
         this.shared = shared;
+        latency = new LeaderLatency(shared);
     }
 
     void start(List<String> resolved) {
@@ -125,6 +135,21 @@ final class LeaderSearch {
         return connection;
     }
 
+    LeaderLatency latency() {
+        return latency;
+    }
+
+    /** Whether no leader is known but the one that has just stopped answering. Its line may only have become slow. */
+    boolean hasSilentLeader() {
+        return leftOpen != NO_CONNECTION
+                && !isWithLeader()
+                && shared.nowMs - leftUnansweredMs < HEARTBEATS_IN_SILENCE_MS;
+    }
+
+    long silentConnection() {
+        return leftOpen;
+    }
+
     String controller() {
         return standing == Standing.WITH_LEADER ? address : "";
     }
@@ -147,17 +172,24 @@ final class LeaderSearch {
         lateGreetings.remove(address);
         lateInARow = 0;
         boolean isNews = standing == Standing.WAITING;
+        if (!isNews) {
+            latency.onGreeted(dialedMs);
+        }
         if (!greeted.leads()) {
             follow(greeted.leaderAddress(), isNews);
             return false;
         }
+        settle();
+        return true;
+    }
+
+    private void settle() {
         standing = Standing.WITH_LEADER;
         dueMs = Long.MAX_VALUE;
         outcomes.clear();
         dialsInRound = 0;
         pauseMs = MIN_PAUSE_MS;
         shared.actions.note(AgentAction.Note.Kind.CONTROLLER, "with the leader at " + address);
-        return true;
     }
 
     /**
@@ -212,8 +244,16 @@ final class LeaderSearch {
         dialNextOrPause();
     }
 
-    /** The controller has left a request unanswered. */
-    void onSilent() {
+    /** Takes in the loss of a connection that is not the current one. */
+    void onOtherLost(long number) {
+        if (number == leftOpen) {
+            hangUpLeft();
+        }
+    }
+
+    /** The controller has not answered a request that was sent at this time. */
+    void onSilent(long sentMs) {
+        leftUnansweredMs = sentMs;
         outcomes.put(address, NO_ANSWER);
         silentSinceMs.put(address, shared.nowMs);
         sayLeaves("it " + NO_ANSWER);
@@ -230,17 +270,30 @@ final class LeaderSearch {
     }
 
     /**
-     * An answer has come over a connection that was given up. The leader that was left for its silence is not passed over any longer:
-     * it counts the time since the last heartbeat.
+     * Takes in an answer over a connection that was given up. If the leader was only slow, the agent returns to that connection:
+     * a new one would take several round trips, in which the leader receives no heartbeat.
+     *
+     * @return whether the leader is found again
      */
-    void onLateAnswer(long number) {
-        if (number != leftOpen || silentSinceMs.remove(leftAddress) == null) {
-            return;
+    boolean onLateAnswer(AgentEvent.Answered answered) {
+        if (answered.connection() != leftOpen) {
+            return false;
         }
-        if (standing == Standing.WAITING || standing == Standing.NONE) {
-            dialsInRound = 0;
-            moveTo(leftAddress, leftAddress + " answers again");
+        silentSinceMs.remove(leftAddress);
+        boolean deposed = answered.answer() instanceof ControllerAnswer.NotDone notDone
+                && notDone.reason() == ControllerAnswer.Reason.NOT_LEADER;
+        if (deposed || isWithLeader()) {
+            return false;
         }
+        leave(leftAddress + " answers again");
+        connection = leftOpen;
+        address = leftAddress;
+        leftOpen = NO_CONNECTION;
+        lateGreetings.remove(address);
+        lateInARow = 0;
+        latency.onRoundTrip(leftUnansweredMs);
+        settle();
+        return true;
     }
 
     private void hangUpLeft() {
@@ -336,7 +389,8 @@ final class LeaderSearch {
     }
 
     private void dial(String target, int timesLate) {
-        connection++;
+        connection = ++lastConnection;
+        dialedMs = shared.nowMs;
         dialsInRound++;
         address = target;
         standing = Standing.DIALING;

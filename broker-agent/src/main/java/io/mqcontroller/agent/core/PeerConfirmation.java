@@ -100,7 +100,8 @@ final class PeerConfirmation implements AgentTask {
         }
     }
 
-    private void forget() {
+    /** Drops all confirmations, also those that are on their way; the peers are asked again. */
+    void forget() {
         confirmedUntilMs.clear();
         askedMs.clear();
         asked.clear();

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * Keeps this agent's promises to masters that asked for its confirmation: to take no writes as master for a while.
  *
- * <p>A promise ends by time, or when the master to whom it was given says that it knows of a newer epoch: it has fenced
- * its broker before it says so. So an agent that is elected after it has promised tells that master at once.
+ * <p>A promise ends by time, or when the master to whom it was given confirms a newer epoch: it has stopped
+ * relying on the promise before it does. So an agent that is elected after it has promised tells that master at once.
  *
  * <p>A promise does not bind if the master acknowledges only what all of its set has: it can't acknowledge anything
  * without its successor, which is a member of the set and stops copying before it takes writes.
@@ -115,7 +115,7 @@ final class Promises implements AgentTask {
         if (master != null
                 && given.removeIf(promise ->
                         promise.master == master && SafetyRules.ends(promise.masterEpoch, confirmed, knownEpoch))) {
-            shared.actions.note(Kind.STATE, "replica " + master + " has stopped: what was promised to it is over");
+            shared.actions.note(Kind.STATE, "replica " + master + " has released this broker from its promise");
         }
     }
 }

@@ -7,10 +7,14 @@ import java.util.TreeMap;
 
 /** Tracks the requests to the leader that are not answered yet. */
 final class Requests {
+    /** A request may wait for a lease or a heartbeat while later ones are answered, but not for so long. */
+    private static final long LONGEST_WAIT_MS = 90_000;
+
     private final SharedState shared;
     private final LeaderSearch search;
     private final SortedMap<Long, Sent> waiting = new TreeMap<>();
     private long lastNumber;
+    private long answeredMs = SharedState.NEVER;
 
     /** @param number grows over all connections */
     record Sent(long number, ControllerRequest content, long sentMs) {}
@@ -28,6 +32,13 @@ final class Requests {
         return sent;
     }
 
+    /** Sends a request to the leader that was left for its silence. An answer only shows that this leader is still there. */
+    Sent askSilentLeader(ControllerRequest content) {
+        Sent sent = new Sent(++lastNumber, content, shared.nowMs);
+        shared.actions.add(new AgentAction.Ask(search.silentConnection(), sent.number, content));
+        return sent;
+    }
+
     boolean isWaiting(Class<? extends ControllerRequest> kind) {
         return waiting.values().stream().anyMatch(sent -> kind.isInstance(sent.content));
     }
@@ -36,9 +47,14 @@ final class Requests {
         return waiting.size();
     }
 
-    /** The request that is answered, or null. */
-    Sent take(long number) {
-        return waiting.remove(number);
+    /** Returns the request that is answered, or null if it was given up. */
+    Sent onAnswered(long number) {
+        answeredMs = shared.nowMs;
+        Sent sent = waiting.remove(number);
+        if (sent != null && sent.content instanceof ControllerRequest.Heartbeat) {
+            search.latency().onRoundTrip(sent.sentMs);
+        }
+        return sent;
     }
 
     /** The connection is gone, and with it all answers. */
@@ -52,9 +68,17 @@ final class Requests {
         return shared.nowMs >= dueMs();
     }
 
+    /** When the leader counts as silent: not while answers keep coming, however late each is. */
     long dueMs() {
-        return waiting.isEmpty()
-                ? Long.MAX_VALUE
-                : waiting.get(waiting.firstKey()).sentMs + shared.settings.requestTimeoutMs();
+        if (waiting.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long silentSinceMs = Math.max(oldestSentMs(), answeredMs);
+        return Math.min(silentSinceMs + search.latency().timeoutMs(), oldestSentMs() + LONGEST_WAIT_MS);
+    }
+
+    /** To be called only while a request waits. */
+    long oldestSentMs() {
+        return waiting.get(waiting.firstKey()).sentMs;
     }
 }

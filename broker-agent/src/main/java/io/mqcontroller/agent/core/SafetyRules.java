@@ -29,14 +29,14 @@ final class SafetyRules {
         return rule != AckRule.ALL_IN_SYNC;
     }
 
-    /** Whether the master that was promised under an epoch has stopped, by its own answer; silence confirms nothing. */
+    /** Whether the master that was promised under an epoch has given the promise up, by its own answer; silence confirms nothing. */
     static boolean ends(int promisedEpoch, boolean confirmed, int knownEpoch) {
         return confirmed && knownEpoch > promisedEpoch;
     }
 
     /**
      * Whether an epoch may have been assigned, by what is known here. Epochs are finite, and the controllers can't follow a
-     * leap; anybody who reaches the broker's port can claim one.
+     * leap; an older agent passes on whatever a client of its broker has claimed.
      */
     static boolean isBelievable(int claimedEpoch, int knownMasterEpoch) {
         return claimedEpoch - (long) knownMasterEpoch <= MAX_EPOCH_LEAP;

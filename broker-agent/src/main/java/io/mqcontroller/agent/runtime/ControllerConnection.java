@@ -103,7 +103,9 @@ public final class ControllerConnection implements AutoCloseable {
         Iterator<InetSocketAddress> machines = HostPort.resolve(address).iterator();
         while (true) {
             try {
-                socket.connect(machines.next(), CONNECT_TIMEOUT_MS);
+                InetSocketAddress machine = machines.next();
+                // The last machine gets as long as the agent waits: the line may be slow.
+                socket.connect(machine, machines.hasNext() ? CONNECT_TIMEOUT_MS : HELLO_TIMEOUT_MS);
                 return;
             } catch (IOException e) {
                 closeSocket();

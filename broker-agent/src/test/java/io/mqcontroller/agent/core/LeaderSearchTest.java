@@ -62,6 +62,10 @@ class LeaderSearchTest {
         anotherNamesTheLeader();
         leaderIsGivenUpAfter(4_000);
         anotherNamesTheLeader();
+        agent.pass(100);
+        anotherNamesTheLeader();
+        leaderIsGivenUpAfter(8_000);
+        anotherNamesTheLeader();
         assertFalse(agent.did(AgentAction.Dial.class), "it counts as silent now");
     }
 
@@ -209,7 +213,7 @@ class LeaderSearchTest {
         assertEquals(slow, agent.last(AgentAction.HangUp.class).connection());
     }
 
-    /** Passed over for as long as a frozen one, it would not hear of the broker within its timeout. */
+    /** A new connection would take too long on a slow line. */
     @Test
     void leaderThatAnswersLateIsAskedAgainAtOnce() {
         AgentAction.Ask late = leaveSlowLeader();
@@ -217,17 +221,44 @@ class LeaderSearchTest {
         assertFalse(agent.did(AgentAction.Dial.class));
 
         agent.answer(late, granted(view(2, 5, 8, 2), 0));
-        assertEquals(LEADER, agent.last(AgentAction.Dial.class).address());
+        assertFalse(agent.did(AgentAction.Dial.class));
+        assertEquals(
+                late.connection(), agent.ask(ControllerRequest.Heartbeat.class).connection());
+        assertEquals(LEADER, agent.core.status().controller());
     }
 
     @Test
-    void hintAtALeaderThatHasAnsweredLateIsFollowed() {
+    void lateAnswerOfADeposedLeaderDoesNotEndTheSearch() {
         AgentAction.Ask late = leaveSlowLeader();
-        AgentAction.Dial other = agent.last(AgentAction.Dial.class);
-        agent.answer(late, granted(view(2, 5, 8, 2), 0));
+        agent.answer(late, new ControllerAnswer.NotDone(Reason.NOT_LEADER, "", ""));
+        assertEquals("", agent.core.status().controller());
+    }
 
-        agent.on(new AgentEvent.Greeted(other.connection(), false, LEADER));
-        assertEquals(LEADER, agent.last(AgentAction.Dial.class).address());
+    @Test
+    void silentLeaderGetsHeartbeatsForFiveSeconds() {
+        AgentAction.Ask late = leaveSlowLeader();
+        assertEquals(
+                late.connection(),
+                agent.pass(1_000).ask(ControllerRequest.Heartbeat.class).connection());
+        agent.pass(3_000);
+        assertFalse(agent.pass(2_000).asks(ControllerRequest.Heartbeat.class));
+    }
+
+    @Test
+    void silentLeaderGetsNoHeartbeatsFromAMasterThatCannotWrite() {
+        agent.master(1, 2).lease(2_000).answering = false;
+        assertFalse(agent.pass(2_000).isWritable());
+        assertFalse(agent.pass(2_000).asks(ControllerRequest.Heartbeat.class));
+    }
+
+    @Test
+    void latencyAboveTheTimeoutIsReportedWithTheKeyToRaise() {
+        AgentAction.Ask late = leaveSlowLeader();
+        agent.after(600).answer(late, granted(view(2, 5, 8, 2), 0));
+        String problem = problems().get(0).text();
+        assertTrue(problem.contains("after 1600 ms") && problem.contains("masterLeaseMillis"), problem);
+        agent.pass(2_000);
+        assertEquals(LEADER, agent.core.status().controller(), "the timeout has grown");
     }
 
     /** Returns the request that it has not answered. */
@@ -326,7 +357,7 @@ class LeaderSearchTest {
         agent.pass(1);
         assertEquals(1, problems().size());
 
-        agent.pass(1_000).greetedByLeader();
+        agent.pass(8_000).greetedByLeader();
         assertEquals("", agent.core.status().problem());
     }
 

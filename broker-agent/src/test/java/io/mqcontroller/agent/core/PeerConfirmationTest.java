@@ -117,22 +117,35 @@ class PeerConfirmationTest {
         assertFalse(agent.last(AgentAction.AnswerPeer.class).confirmed());
     }
 
+    /** Any client of the broker can claim an epoch. */
     @Test
-    void masterThatIsAskedUnderANewerEpochFencesBeforeItPromises() {
-        agent.master(1);
-        agent.on(new AgentEvent.PeerAsked(1, 2, 6, 1, 2_000, AckRule.WEAKER)).is(AgentState.FENCED);
-        assertTrue(agent.last(AgentAction.AnswerPeer.class).confirmed());
-        assertTrue(agent.indexOf(AgentAction.Fence.class) < agent.indexOf(AgentAction.AnswerPeer.class));
+    void claimedEpochIsCheckedWithTheControllersAndNeverReported() {
+        agent.grantsMs = 2_000;
+        agent.master(1, 2).lease(2_000);
+        for (int claimed : new int[] {6, 50, 1_000_005, Integer.MAX_VALUE}) {
+            agent.on(new AgentEvent.PeerAsked(1, 2, claimed, 1, 2_000, AckRule.WEAKER));
+            assertEquals(new AgentAction.AnswerPeer(1, false, 5), agent.last(AgentAction.AnswerPeer.class));
+            assertTrue(agent.asks(ControllerRequest.GetGroup.class));
+            agent.on(new AgentEvent.PeerAsked(2, 2, claimed, 1, 0, AckRule.WEAKER));
+            assertFalse(agent.asks(ControllerRequest.GetGroup.class), "claims do not fill the connection");
+            assertTrue(agent.isWritable());
+            assertEquals(5, agent.pass(1_000).heartbeat().knownMasterEpoch());
+        }
     }
 
-    /** Anybody who reaches the broker's port can claim an epoch; the controllers can't follow such a leap. */
     @Test
-    void anEpochFarAheadIsNotBelieved() {
+    void slaveKeepsFollowingTheControllersAfterAFalseClaim() {
+        agent.registered(view(2, 5, 8, 1, 2)).done();
+        agent.on(new AgentEvent.PeerAsked(1, 2, 50, 1, 2_000, AckRule.WEAKER));
+        agent.on(new AgentEvent.PeerAsked(2, 2, 5, 1, 2_000, AckRule.WEAKER));
+        assertEquals(new AgentAction.AnswerPeer(2, true, 5), agent.last(AgentAction.AnswerPeer.class));
+        agent.push(view(1, 6, 9, 1)).done().is(AgentState.MASTER);
+    }
+
+    @Test
+    void anEpochFarAheadInAnAnswerIsNotBelieved() {
         agent.master(1);
-        agent.on(new AgentEvent.PeerAsked(7, 2, 1_000_006, 1, 2_000, AckRule.WEAKER));
-        assertEquals(new AgentAction.AnswerPeer(7, false, 5), agent.last(AgentAction.AnswerPeer.class));
-        agent.on(new AgentEvent.PeerAnswered(1, true, Integer.MAX_VALUE)).is(AgentState.MASTER);
-        agent.on(new AgentEvent.PeerAsked(8, 2, 1_000_005, 1, 2_000, AckRule.WEAKER));
-        assertEquals(1_000_005, agent.core.status().knownMasterEpoch());
+        agent.on(new AgentEvent.PeerAnswered(1, true, 1_000_006)).is(AgentState.MASTER);
+        agent.on(new AgentEvent.PeerAnswered(1, true, 1_000_005)).is(AgentState.FENCED);
     }
 }

@@ -101,12 +101,19 @@ class PromisesTest {
     }
 
     @Test
-    void masterThatIsToldOfItsSuccessorStopsAndPromisesNothing() {
-        agent.master(1, 2).lease(2_000);
-        agent.on(new AgentEvent.PeerAsked(3, 2, 6, 1, 0, AckRule.ALL_IN_SYNC)).is(AgentState.FENCED);
+    void masterThatIsToldOfItsSuccessorStopsUntilItsPeersConfirmAgain() {
+        agent.master(1, 2).pass(500);
+        agent.on(new AgentEvent.PeerAnswered(
+                agent.last(AgentAction.AskPeer.class).question(), true, 5));
+        long inFlight = agent.pass(500).last(AgentAction.AskPeer.class).question();
+        assertTrue(agent.isWritable());
+        agent.on(new AgentEvent.PeerAsked(3, 2, 6, 1, 0, AckRule.ALL_IN_SYNC));
         assertTrue(agent.indexOf(AgentAction.Fence.class) < agent.indexOf(AgentAction.AnswerPeer.class));
         assertEquals(new AgentAction.AnswerPeer(3, true, 6), agent.last(AgentAction.AnswerPeer.class));
         assertTrue(agent.core.status().promisedUntilMs() <= agent.nowMs);
+        long fresh = agent.last(AgentAction.AskPeer.class).question();
+        assertFalse(agent.on(new AgentEvent.PeerAnswered(inFlight, true, 5)).isWritable());
+        assertTrue(agent.on(new AgentEvent.PeerAnswered(fresh, true, 5)).isWritable(), "the claim was false");
     }
 
     @Test

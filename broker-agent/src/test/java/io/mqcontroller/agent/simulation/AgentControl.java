@@ -31,11 +31,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     private int revokedEpoch;
     private long pauses;
     private boolean paused;
-    private SimNetwork.Link link;
-    private final SortedMap<Long, SimNetwork.Link> links = new TreeMap<>();
-    private SimController controller;
-    private Session session;
-    private long connection;
+    private final SortedMap<Long, Connection> connections = new TreeMap<>();
     private long wakeMs = Long.MAX_VALUE;
     private boolean stepping;
 
@@ -131,6 +127,8 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
     // ---- its controller
 
+    private record Connection(SimNetwork.Link link, SimController controller, Session session) {}
+
     private final class Session implements SimController.Agent {
         private final long number;
 
@@ -178,28 +176,24 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     @Override
     public void dial(AgentAction.Dial action) {
         Session dialed = new Session(action.connection());
-        session = dialed;
-        connection = action.connection();
         SimController target = simulation.controller(action.address());
-        controller = target;
-        link = simulation.network().dial(broker, target, made -> target.accept(made, dialed), dialed::lost);
-        links.put(connection, link);
+        SimNetwork.Link link =
+                simulation.network().dial(broker, target, made -> target.accept(made, dialed), dialed::lost);
+        connections.put(action.connection(), new Connection(link, target, dialed));
     }
 
     @Override
     public void hangUp(AgentAction.HangUp action) {
-        SimNetwork.Link ended = links.remove(action.connection());
+        Connection ended = connections.remove(action.connection());
         if (ended != null) {
-            ended.close(broker);
-        }
-        if (action.connection() == connection) {
-            link = null;
+            ended.link.close(broker);
         }
     }
 
     @Override
     public void ask(AgentAction.Ask action) {
-        if (link == null || action.connection() != connection) {
+        Connection over = connections.get(action.connection());
+        if (over == null) {
             throw new AssertionError("asks over a connection that is not there: " + action);
         }
         if (action.content() instanceof ControllerRequest.AlterSyncStateSet alter) {
@@ -221,10 +215,10 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
                 simulation.invariants().onHandedOver(broker, heartbeat.roleEpoch(), to);
             }
         }
-        SimNetwork.Link over = link;
-        Session mine = session;
-        SimController asked = controller;
-        over.send(broker, () -> asked.request(over, mine, broker.group(), action.request(), action.content()));
+        over.link.send(
+                broker,
+                () -> over.controller.request(
+                        over.link, over.session, broker.group(), action.request(), action.content()));
     }
 
     // ---- its peers

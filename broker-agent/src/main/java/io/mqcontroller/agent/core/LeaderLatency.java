@@ -1,0 +1,40 @@
+package io.mqcontroller.agent.core;
+
+/** Measures how late the leader answers, and derives the timeout of requests from it. */
+final class LeaderLatency {
+    /** A leader that was frozen once must not be waited for without end the next time. */
+    private static final long MAX_TIMEOUT_MS = 10_000;
+
+    private static final long REPORT_EVERY_MS = 600_000;
+
+    private final SharedState shared;
+    private long roundTripMs;
+    private long reportDueMs = SharedState.NEVER;
+
+    LeaderLatency(SharedState shared) {
+        this.shared = shared;
+    }
+
+    /** Takes in the greeting for a connection that was dialed at this time. It bounds the latency until a heartbeat is answered. */
+    void onGreeted(long dialedMs) {
+        roundTripMs = shared.nowMs - dialedMs;
+    }
+
+    /** Takes in the answer to a request that was sent at this time. */
+    void onRoundTrip(long sentMs) {
+        roundTripMs = shared.nowMs - sentMs;
+        if (roundTripMs > shared.settings.requestTimeoutMs() && shared.nowMs >= reportDueMs) {
+            reportDueMs = shared.nowMs + REPORT_EVERY_MS;
+            shared.actions.note(
+                    AgentAction.Note.Kind.PROBLEM,
+                    "the leader of the controllers answered after " + roundTripMs
+                            + " ms; a lease counts from the request, so if"
+                            + " this latency is normal, raise masterLeaseMillis to three times as much on controllers and brokers");
+        }
+    }
+
+    /** For how long the leader may answer nothing while a request waits. */
+    long timeoutMs() {
+        return Math.max(shared.settings.requestTimeoutMs(), Math.min(MAX_TIMEOUT_MS, roundTripMs * 3 / 2));
+    }
+}

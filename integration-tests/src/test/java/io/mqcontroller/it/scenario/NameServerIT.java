@@ -1,11 +1,10 @@
 package io.mqcontroller.it.scenario;
 
-import io.mqcontroller.it.remoting.Answer;
-import io.mqcontroller.it.controller.ControllerClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
@@ -14,6 +13,7 @@ import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Ports;
 import io.mqcontroller.it.process.Product;
+import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,8 +51,10 @@ class NameServerIT {
                 workload.awaitMore(100);
                 cluster.controllers().startAll();
                 cluster.await("a restarted name server is ready", 90, nodes.get(0)::isReady);
-                try (ControllerClient names = new ControllerClient(cluster.nameServer().address().split(";")[0])) {
-                    Answer route = names.call(GET_ROUTE, Map.of("topic", cluster.groupName(), "acceptStandardJsonOnly", "true"), "");
+                try (ControllerClient names =
+                        new ControllerClient(cluster.nameServer().address().split(";")[0])) {
+                    Answer route = names.call(
+                            GET_ROUTE, Map.of("topic", cluster.groupName(), "acceptStandardJsonOnly", "true"), "");
                     assertEquals(0, route.code(), route::remark);
                 }
                 GroupView after = cluster.awaitAllInSync();

@@ -363,6 +363,11 @@ public final class AgentCore {
         return search.members();
     }
 
+    /** The replicas of the group, as the controllers have told them last; none before that. */
+    public List<ReplicaView> replicas() {
+        return shared.view.replicas();
+    }
+
     /** The current status of the agent. */
     public AgentStatus status() {
         return new AgentStatus(

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.Identity;
+import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.BrokerReplica;
@@ -59,6 +60,7 @@ public final class BrokerAgent {
     private long revokedEpoch;
     private volatile AgentStatus status;
     private volatile List<String> members = List.of();
+    private volatile List<ReplicaView> replicas = List.of();
     private volatile boolean ended;
 
     /**
@@ -166,6 +168,11 @@ public final class BrokerAgent {
                 .toList();
     }
 
+    /** The replicas of the group, as the controllers have told them last; none before that. Any thread. */
+    public List<ReplicaView> replicas() {
+        return replicas;
+    }
+
     /** The status of the agent; null before {@link #start}. Any thread. */
     public AgentStatus status() {
         return status;
@@ -236,6 +243,7 @@ public final class BrokerAgent {
         }
         status = core.status();
         members = core.members();
+        replicas = core.replicas();
         executor.brokerId(status.brokerId());
     }
 

@@ -10,11 +10,12 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Takes connections at a port and passes them through to another address, byte by byte, in both directions. Those that come before
- * that address is known wait for it. Questions of agents are not passed on. One thread.
+ * Accepts connections at a port and forwards their bytes to another address, behind a {@link ProxyHeader} that names the client.
+ * Connections that arrive before that address is known wait for it. Requests between agents are not forwarded. One thread.
  */
 public final class PortForwarder implements AutoCloseable {
     /** Clients wait three seconds for an answer. */
@@ -34,8 +35,8 @@ public final class PortForwarder implements AutoCloseable {
     private static final class End {
         final SocketChannel channel;
         End other;
-        /** Whether it is the client's, which has sent nothing yet. */
-        boolean isNew;
+        /** What a client has sent before its first request begins: part of a PROXY header, or all of it. Null after that. */
+        ByteBuffer preamble;
 
         SelectionKey key;
         /** What this end does not take now; until it does nothing is read from the other. */
@@ -124,7 +125,7 @@ public final class PortForwarder implements AutoCloseable {
         }
         End client = new End(accepted);
         End master = new End(toMaster);
-        client.isNew = true;
+        client.preamble = ByteBuffer.allocate(0);
         client.other = master;
         master.other = client;
         try {
@@ -169,23 +170,49 @@ public final class PortForwarder implements AutoCloseable {
 
     private void passOn(End from) throws IOException {
         buffer.clear();
-        if (from.channel.read(buffer) < 0) {
+        if (from.preamble != null) {
+            buffer.put(from.preamble);
+        }
+        // A PROXY header that fills the buffer would never end.
+        if (!buffer.hasRemaining() || from.channel.read(buffer) < 0) {
             close(from);
-            return;
+        } else if (from.preamble == null) {
+            write(from.other, buffer.flip());
+        } else {
+            passOnFirst(from, buffer.flip());
         }
-        buffer.flip();
-        if (from.isNew && FirstRequest.isOfAgent(buffer)) {
-            close(from);
-            return;
+    }
+
+    private static void passOnFirst(End client, ByteBuffer received) throws IOException {
+        Optional<ProxyHeader> header =
+                ProxyHeader.forClient((InetSocketAddress) client.channel.getRemoteAddress(), received);
+        if (header.isEmpty() || !received.hasRemaining()) {
+            client.preamble = copyOf(received.rewind());
+        } else if (FirstRequest.isOfAgent(received)) {
+            close(client);
+        } else {
+            client.preamble = null;
+            byte[] encoded = header.get().encode();
+            write(
+                    client.other,
+                    ByteBuffer.allocate(encoded.length + received.remaining())
+                            .put(encoded)
+                            .put(received)
+                            .flip());
         }
-        from.isNew = false;
-        from.other.channel.write(buffer);
-        if (buffer.hasRemaining()) {
-            from.other.owed =
-                    ByteBuffer.allocate(buffer.remaining()).put(buffer).flip();
-            from.key.interestOpsAnd(~SelectionKey.OP_READ);
-            from.other.key.interestOpsOr(SelectionKey.OP_WRITE);
+    }
+
+    private static void write(End to, ByteBuffer bytes) throws IOException {
+        to.channel.write(bytes);
+        if (bytes.hasRemaining()) {
+            to.owed = copyOf(bytes);
+            to.other.key.interestOpsAnd(~SelectionKey.OP_READ);
+            to.key.interestOpsOr(SelectionKey.OP_WRITE);
         }
+    }
+
+    private static ByteBuffer copyOf(ByteBuffer bytes) {
+        return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
     }
 
     private static void close(End end) {

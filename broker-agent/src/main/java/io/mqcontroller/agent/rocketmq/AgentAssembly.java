@@ -11,6 +11,7 @@ import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
+import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
@@ -89,7 +90,7 @@ final class AgentAssembly {
         smallFiles = new SmallFileSync(new SyncedCopies(StoreFiles.of(properties)), housekeeping);
         members = new GroupMembers(broker, ownAddress);
         forwarding = new ClientForwarding(
-                this::client,
+                ProxyForwarder.of(broker.getNettyClientConfig()),
                 new ClientForwarding.Masters(writes::mayBegin, ownAddress, this::otherMaster),
                 config.relaySendsAtStopMs());
         replication = new ConfirmedHaService(
@@ -193,7 +194,7 @@ final class AgentAssembly {
 
     /** Needs RocketMQ's own processors to be registered. */
     void registerProcessors() {
-        RequestRouting routing = new RequestRouting(broker, this::client, tables);
+        RequestRouting routing = new RequestRouting(broker, tables);
         routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
         routing.serveAgentRequests(agent, damageReports);
     }

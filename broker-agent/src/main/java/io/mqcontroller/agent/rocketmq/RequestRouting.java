@@ -27,13 +27,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.RemotingServer;
 
 /** Registers the agent's request processors on both client ports of a broker. */
-record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, BrokerTables tables) {
+record RequestRouting(BrokerController broker, BrokerTables tables) {
     private static final int MAX_WAITING_LOG_READS = 64;
 
     /** Writes need the permit, and consumers a broker that is not stale. */
@@ -48,7 +46,13 @@ record RequestRouting(BrokerController broker, Supplier<RemotingClient> client, 
                     sends,
                     stock -> new PermittedProcessor(stock, writes, gate, held),
                     stock -> new OffsetRequestProcessor(
-                            stock, writes, held, held.offsetQueries(), tables::master, staleness::ofOffsets, client),
+                            stock,
+                            writes,
+                            held,
+                            held.offsetQueries(),
+                            tables::master,
+                            staleness::ofOffsets,
+                            held.forwarder()),
                     stock -> new ReadRequestProcessor(stock, staleness::ofRole),
                     stock -> new StartingPointProcessor(stock, held.offsetQueries()));
         }

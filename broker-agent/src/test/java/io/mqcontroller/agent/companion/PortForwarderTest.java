@@ -10,12 +10,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PortForwarderTest {
     private static final int TIMEOUT_MS = 20_000;
@@ -77,11 +80,52 @@ class PortForwarderTest {
             client.getOutputStream().write(42);
             passOn();
             try (Socket served = master.accept()) {
+                assertHeader(headerOf(client), served);
                 assertEquals(42, served.getInputStream().read());
                 served.getOutputStream().write(43);
                 assertEquals(43, client.getInputStream().read());
             }
             assertEquals(-1, client.getInputStream().read());
+        }
+    }
+
+    private static ProxyHeader headerOf(Socket client) {
+        InetSocketAddress own = (InetSocketAddress) client.getLocalSocketAddress();
+        return new ProxyHeader(own, own);
+    }
+
+    private static void assertHeader(ProxyHeader expected, Socket served) throws IOException {
+        served.setSoTimeout(TIMEOUT_MS);
+        assertArrayEquals(expected.encode(), served.getInputStream().readNBytes(expected.encode().length));
+    }
+
+    @Test
+    void aClientBehindALoadBalancerKeepsTheAddressInItsOwnHeader() throws IOException {
+        passOn();
+        try (Socket client = connect();
+                Socket served = master.accept()) {
+            client.setTcpNoDelay(true);
+            for (byte each : "PROXY TCP4 10.1.2.3 10.0.0.1 4711 10911\r\n*".getBytes(StandardCharsets.US_ASCII)) {
+                client.getOutputStream().write(each);
+            }
+            assertHeader(
+                    new ProxyHeader(
+                            ProxyHeader.parseAddress("10.1.2.3:4711").orElseThrow(),
+                            headerOf(client).peer()),
+                    served);
+            assertEquals('*', served.getInputStream().read());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PROXY UNKNOWN\r\n\0\0\0\22\0\0\0\16{\"code\":19002}", "PROXY TCP4 nonsense\r\n*"})
+    void anAgentsRequestBehindAHeaderAndAMalformedHeaderAreNotForwarded(String sent) throws IOException {
+        passOn();
+        try (Socket client = connect();
+                Socket served = master.accept()) {
+            client.getOutputStream().write(sent.getBytes(StandardCharsets.US_ASCII));
+            assertEquals(-1, client.getInputStream().read());
+            assertEquals(-1, served.getInputStream().read());
         }
     }
 
@@ -103,6 +147,7 @@ class PortForwarderTest {
             sender.start();
             served.getOutputStream().write(7);
             assertEquals(7, client.getInputStream().read());
+            assertHeader(headerOf(client), served);
             assertArrayEquals(much, new DataInputStream(served.getInputStream()).readNBytes(MUCH));
             sender.join(TIMEOUT_MS);
         }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.constant.HAProxyConstants;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
@@ -163,8 +164,8 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
-                    overrides(ROCKETMQ + "remoting/InvokeCallback", "operationComplete operationSucceed operationFail"),
                     overrides(ROCKETMQ + "remoting/CommandCustomHeader", "checkFields"),
+                    overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
                     overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write"),
                     overrides(
                             "io/netty/handler/ssl/SslContext",
@@ -268,6 +269,10 @@ public final class CompatibilityTable {
             constant(PROPERTIES, "PROPERTY_INNER_MULTI_DISPATCH", MessageConst.PROPERTY_INNER_MULTI_DISPATCH),
             constant(PROPERTIES, "PROPERTY_INNER_MULTI_QUEUE_OFFSET", MessageConst.PROPERTY_INNER_MULTI_QUEUE_OFFSET),
             constant(OFFSETS, "TOPIC_GROUP_SEPARATOR", ConsumerOffsetManager.TOPIC_GROUP_SEPARATOR),
+            constant(
+                    "common/constant/HAProxyConstants",
+                    "PROXY_PROTOCOL_TLV_PREFIX",
+                    HAProxyConstants.PROXY_PROTOCOL_TLV_PREFIX),
             constant(SERVER, "TLS_HANDLER_NAME", NettyRemotingServer.TLS_HANDLER_NAME),
             constant(
                     "remoting/protocol/RemotingCommand", "REMOTING_VERSION_KEY", RemotingCommand.REMOTING_VERSION_KEY));

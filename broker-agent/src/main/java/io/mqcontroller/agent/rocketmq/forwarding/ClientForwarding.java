@@ -9,7 +9,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
@@ -18,7 +17,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
  * which this broker keeps running, and its graceful stop.
  */
 public final class ClientForwarding implements WriteHolder {
-    private final Supplier<RemotingClient> client;
+    private final Forwarder forwarder;
     private final Masters masters;
     private final long relayMs;
     private final SendRelay atStop;
@@ -41,13 +40,17 @@ public final class ClientForwarding implements WriteHolder {
     }
 
     /** @param relayMs how long sends are forwarded; 0: never */
-    public ClientForwarding(Supplier<RemotingClient> client, Masters masters, long relayMs) {
-        this.client = client;
+    public ClientForwarding(Forwarder forwarder, Masters masters, long relayMs) {
+        this.forwarder = forwarder;
         this.masters = masters;
         this.relayMs = relayMs;
-        atStop = new SendRelay(client, masters.other(), SendRelay.Limits.DEFAULT);
-        offsetQueries =
-                new HeldOffsetQueries(client, masters::current, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        atStop = new SendRelay(forwarder, masters.other(), SendRelay.Limits.DEFAULT);
+        offsetQueries = new HeldOffsetQueries(
+                forwarder, masters::current, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    public Forwarder forwarder() {
+        return forwarder;
     }
 
     public HeldOffsetQueries offsetQueries() {
@@ -67,8 +70,8 @@ public final class ClientForwarding implements WriteHolder {
         }
         // This broker keeps running, so the relay can wait for clients that send seldom.
         SendRelay.Limits usual = SendRelay.Limits.DEFAULT;
-        SendRelay relay =
-                new SendRelay(client, masters::current, new SendRelay.Limits(relayMs, usual.keptMs(), usual.maxKept()));
+        SendRelay relay = new SendRelay(
+                forwarder, masters::current, new SendRelay.Limits(relayMs, usual.keptMs(), usual.maxKept()));
         relay.open();
         atSwitchover = Optional.of(relay);
         relay.start(relayMs);
@@ -100,7 +103,7 @@ public final class ClientForwarding implements WriteHolder {
             return;
         }
         ExecutorService forwarding =
-                ClientRequests.forwardAll(ports, new ConsumerRelay(client, masters.other(), offsetQueries));
+                ClientRequests.forwardAll(ports, new ConsumerRelay(forwarder, masters.other(), offsetQueries));
         try {
             closeStore.run();
             relayingAtStop.get().join();

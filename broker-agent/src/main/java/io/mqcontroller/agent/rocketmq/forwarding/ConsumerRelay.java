@@ -3,7 +3,6 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -33,33 +32,29 @@ public final class ConsumerRelay implements NettyRequestProcessor {
     /** As long as consumers wait for a pull that finds nothing. */
     private static final long TIMEOUT_MS = 30_000;
 
-    private final Supplier<RemotingClient> client;
+    private final Forwarder forwarder;
     private final Supplier<Optional<String>> successor;
     private final HeldOffsetQueries offsetQueries;
     private volatile Optional<String> master = Optional.empty();
 
     /** @param successor address of the master that clients are told of now, if it is another broker; may block */
-    public ConsumerRelay(
-            Supplier<RemotingClient> client, Supplier<Optional<String>> successor, HeldOffsetQueries offsetQueries) {
+    public ConsumerRelay(Forwarder forwarder, Supplier<Optional<String>> successor, HeldOffsetQueries offsetQueries) {
         this.offsetQueries = offsetQueries;
-        this.client = client;
+        this.forwarder = forwarder;
         this.successor = successor;
     }
 
     @Override
-    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
-            throws InterruptedException {
+    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
         Optional<RemotingCommand> rejection = offsetQueries.rejection(request);
         if (rejection.isPresent()) {
             return rejection.get();
         }
         Optional<String> target = master.isPresent() ? master : successor.get();
         master = target;
-        boolean sent = target.isPresent()
-                && !SendRelay.isPassedOn(request)
-                && new ForwardedRequest(ctx, request, target.get(), () -> tryLater(ctx, request))
-                        .send(client.get(), TIMEOUT_MS);
-        if (!sent) {
+        if (target.isPresent() && !ProxyForwarder.isForwarded(request)) {
+            new ForwardedRequest(ctx, request, target.get(), () -> tryLater(ctx, request)).send(forwarder, TIMEOUT_MS);
+        } else {
             tryLater(ctx, request);
         }
         return null;

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -40,7 +39,7 @@ public final class HeldOffsetQueries {
     private static final long TIMEOUT_MS = 2_000;
     private static final int MAX_HELD = 10_000;
 
-    private final Supplier<RemotingClient> client;
+    private final Forwarder forwarder;
     private final Supplier<Optional<String>> master;
     private final LongSupplier nowMs;
     private final BlockingQueue<Query> held = new LinkedBlockingQueue<>(MAX_HELD);
@@ -57,8 +56,8 @@ public final class HeldOffsetQueries {
      * @param master the group's master, be it this broker; may block
      * @param nowMs a monotonic clock
      */
-    HeldOffsetQueries(Supplier<RemotingClient> client, Supplier<Optional<String>> master, LongSupplier nowMs) {
-        this.client = client;
+    HeldOffsetQueries(Forwarder forwarder, Supplier<Optional<String>> master, LongSupplier nowMs) {
+        this.forwarder = forwarder;
         this.master = master;
         this.nowMs = nowMs;
     }
@@ -95,22 +94,14 @@ public final class HeldOffsetQueries {
         held.drainTo(queries);
         queries.removeIf(query -> nowMs.getAsLong() - query.arrivedMs() >= HELD_MS);
         Optional<String> target = queries.isEmpty() ? Optional.empty() : master.get();
-        try {
-            for (Query query : queries) {
-                if (target.isEmpty() || !forward(query, target.get())) {
-                    // One failed connection is enough for this round.
-                    target = Optional.empty();
-                    retryLater(query);
-                }
+        for (Query query : queries) {
+            if (target.isEmpty()) {
+                retryLater(query);
+            } else {
+                new ForwardedRequest(query.ctx(), query.request(), target.get(), () -> retryLater(query))
+                        .send(forwarder, TIMEOUT_MS);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
-    }
-
-    private boolean forward(Query query, String target) throws InterruptedException {
-        return new ForwardedRequest(query.ctx(), query.request(), target, () -> retryLater(query))
-                .send(client.get(), TIMEOUT_MS);
     }
 
     private static int queueOf(RemotingCommand request) {

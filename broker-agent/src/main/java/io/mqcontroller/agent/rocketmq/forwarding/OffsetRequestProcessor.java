@@ -11,7 +11,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -35,7 +34,7 @@ public record OffsetRequestProcessor(
         HeldOffsetQueries queries,
         Supplier<Optional<FollowedMaster>> following,
         BooleanSupplier stale,
-        Supplier<RemotingClient> client)
+        Forwarder forwarder)
         implements NettyRequestProcessor {
     static final int[] CODES = {RequestCode.UPDATE_CONSUMER_OFFSET, RequestCode.QUERY_CONSUMER_OFFSET};
 
@@ -48,7 +47,7 @@ public record OffsetRequestProcessor(
         if (master.isEmpty()) {
             return answerAsMaster(ctx, request);
         }
-        if (SendRelay.isPassedOn(request)) {
+        if (ProxyForwarder.isForwarded(request)) {
             // This broker is elected perhaps, and not master yet: the one that has sent it tries again.
             return WriteAnswers.refused(request);
         }
@@ -62,7 +61,7 @@ public record OffsetRequestProcessor(
             if (ticket != WritePermit.REFUSED) {
                 return processor.processRequest(ctx, request);
             }
-            if (SendRelay.isPassedOn(request)) {
+            if (ProxyForwarder.isForwarded(request)) {
                 return WriteAnswers.refused(request);
             }
             return isKept(ctx, request) ? null : byOwnTable(ctx, request);
@@ -89,11 +88,13 @@ public record OffsetRequestProcessor(
     }
 
     /** A question that can be answered here is not sent to a master that does not answer. */
-    private boolean isForwarded(ChannelHandlerContext ctx, RemotingCommand request, FollowedMaster master)
-            throws InterruptedException {
-        return (isCommit(request) || master.answers() || needsMaster(request))
-                && new ForwardedRequest(ctx, request, master.address(), () -> answerHere(ctx, request))
-                        .send(client.get(), TIMEOUT_MS);
+    private boolean isForwarded(ChannelHandlerContext ctx, RemotingCommand request, FollowedMaster master) {
+        if (!isCommit(request) && !master.answers() && !needsMaster(request)) {
+            return false;
+        }
+        new ForwardedRequest(ctx, request, master.address(), () -> answerHere(ctx, request))
+                .send(forwarder, TIMEOUT_MS);
+        return true;
     }
 
     private static boolean isCommit(RemotingCommand request) {

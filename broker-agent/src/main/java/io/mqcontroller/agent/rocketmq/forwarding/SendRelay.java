@@ -14,12 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
-import org.apache.rocketmq.remoting.InvokeCallback;
-import org.apache.rocketmq.remoting.RemotingClient;
-import org.apache.rocketmq.remoting.exception.RemotingConnectException;
-import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
-import org.apache.rocketmq.remoting.netty.ResponseFuture;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -34,13 +28,10 @@ public final class SendRelay {
     /** Field of an answer: the master that gave it. Clients skip fields that they don't know. */
     static final String RELAYED_FIELD = "_mqcRelayedTo";
 
-    /** Field of a request that comes from another broker's relay, and is not kept once more. */
-    private static final String PASSED_ON_FIELD = "_mqcPassedOn";
-
     private static final long RETRY_MS = 10;
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    private final Supplier<RemotingClient> client;
+    private final Forwarder forwarder;
     private final Supplier<Optional<String>> successor;
     private final Limits limits;
     /** Gets more requests only while the relay is open; the thread that closes it answers all that are left. */
@@ -67,8 +58,8 @@ public final class SendRelay {
     private record Kept(ChannelHandlerContext ctx, RemotingCommand request, long sinceNanos) {}
 
     /** @param successor address of the master that clients are told of now, if it is another broker; may block */
-    public SendRelay(Supplier<RemotingClient> client, Supplier<Optional<String>> successor, Limits limits) {
-        this.client = client;
+    public SendRelay(Forwarder forwarder, Supplier<Optional<String>> successor, Limits limits) {
+        this.forwarder = forwarder;
         this.successor = successor;
         this.limits = limits;
         kept = new LinkedBlockingQueue<>(limits.maxKept());
@@ -90,7 +81,7 @@ public final class SendRelay {
 
     /** Takes a request; true: it will be answered. Any thread. */
     boolean take(ChannelHandlerContext ctx, RemotingCommand request) {
-        if (isPassedOn(request)) {
+        if (ProxyForwarder.isForwarded(request)) {
             return false;
         }
         long nowNanos = System.nanoTime();
@@ -177,20 +168,21 @@ public final class SendRelay {
             return;
         }
         underWay.incrementAndGet();
-        try {
-            client.get().invokeAsync(master, copyOf(next.request), limits.keptMs(), new Answer(next, master));
-        } catch (RemotingException | RuntimeException e) {
-            fail(next, master, e);
-        } catch (InterruptedException notSent) {
-            underWay.decrementAndGet();
-            refuse(next);
-            throw notSent;
-        }
+        forwarder.forward(next.ctx, next.request, master, limits.keptMs()).whenComplete((response, failure) -> {
+            if (failure != null) {
+                fail(next, master, failure);
+            } else if (response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {
+                again(next);
+            } else {
+                answer(next, relayed(response, master));
+                underWay.decrementAndGet();
+            }
+        });
     }
 
     private void fail(Kept one, String master, Throwable failure) {
         LOG.warn("agent: a message could not be passed on to " + master, failure);
-        if (failure instanceof RemotingConnectException || failure instanceof RemotingTooMuchRequestException) {
+        if (failure instanceof Forwarder.NotSentException) {
             again(one);
         } else {
             underWay.decrementAndGet();
@@ -209,22 +201,6 @@ public final class SendRelay {
 
     private boolean isOver(Kept one) {
         return Clock.msSince(one.sinceNanos) > limits.keptMs();
-    }
-
-    /** Whether another broker's relay has sent the request. */
-    static boolean isPassedOn(RemotingCommand request) {
-        return request.getExtFields() != null && request.getExtFields().containsKey(PASSED_ON_FIELD);
-    }
-
-    /** A copy of the request, as it is passed on. */
-    static RemotingCommand copyOf(RemotingCommand request) {
-        RemotingCommand copy = RemotingCommand.createRequestCommand(request.getCode(), null);
-        copy.setLanguage(request.getLanguage());
-        copy.setVersion(request.getVersion());
-        copy.setExtFields(request.getExtFields() == null ? new HashMap<>() : new HashMap<>(request.getExtFields()));
-        copy.getExtFields().put(PASSED_ON_FIELD, "true");
-        copy.setBody(request.getBody());
-        return copy;
     }
 
     private static void refuse(Kept one) {
@@ -252,36 +228,5 @@ public final class SendRelay {
         passed.setExtFields(fields);
         passed.setBody(response.getBody());
         return passed;
-    }
-
-    /** Takes the answer of the new master. */
-    private final class Answer implements InvokeCallback {
-        private final Kept one;
-        private final String master;
-
-        Answer(Kept one, String master) {
-            this.one = one;
-            this.master = master;
-        }
-
-        @Override
-        public void operationComplete(ResponseFuture future) {
-            // Nothing to do: RocketMQ also calls one of the two methods below.
-        }
-
-        @Override
-        public void operationSucceed(RemotingCommand response) {
-            if (response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {
-                again(one);
-                return;
-            }
-            answer(one, relayed(response, master));
-            underWay.decrementAndGet();
-        }
-
-        @Override
-        public void operationFail(Throwable failure) {
-            fail(one, master, failure);
-        }
     }
 }

@@ -68,8 +68,8 @@ class CompatibilityCheckTest {
                                 + " ConfirmedHaService would never be called",
                         new DoctoredRelease().without(HA_SERVICE, "notifySyncStateSetChanged")),
                 arguments(
-                        "method void InvokeCallback.operationFail(Throwable) is missing, so its override in ForwardedRequest",
-                        new DoctoredRelease().without("remoting/InvokeCallback", "operationFail")),
+                        "method void CommitLogDispatcher.dispatch(DispatchRequest) is missing, so its override in ",
+                        new DoctoredRelease().without("store/CommitLogDispatcher", "dispatch")),
                 arguments(
                         "method long AutoSwitchHAService.truncateInvalidMsg() is final",
                         new DoctoredRelease().withAccess(HA_SERVICE, "truncateInvalidMsg", ACC_PUBLIC | ACC_FINAL)),

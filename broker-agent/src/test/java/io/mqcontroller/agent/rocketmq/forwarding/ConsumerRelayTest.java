@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Optional;
-import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -17,8 +16,8 @@ class ConsumerRelayTest {
     private final FakeClients clients = new FakeClients();
     private final FakeMaster next = new FakeMaster(MASTER);
     private volatile Optional<String> successor = Optional.of(MASTER);
-    private final ConsumerRelay relay = new ConsumerRelay(
-            next::client, () -> successor, new HeldOffsetQueries(next::client, () -> successor, () -> 0));
+    private final ConsumerRelay relay =
+            new ConsumerRelay(next, () -> successor, new HeldOffsetQueries(next, () -> successor, () -> 0));
 
     @Test
     void theNewMasterAnswersAConsumerThatStillAsksTheOldOne() throws InterruptedException {
@@ -34,7 +33,7 @@ class ConsumerRelayTest {
         successor = Optional.empty();
         pull(1);
         successor = Optional.of(MASTER);
-        next.failure = new RemotingConnectException(MASTER);
+        next.failure = new Forwarder.NotSentException("cannot connect");
         pull(2);
         next.failure = null;
         next.refusals.set(1);

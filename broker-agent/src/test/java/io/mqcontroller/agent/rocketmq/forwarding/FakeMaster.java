@@ -2,16 +2,15 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.lang.reflect.Proxy;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.rocketmq.remoting.InvokeCallback;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** The next master, which answers at once: with the failure, or with as many refusals as are left, or with success. */
-final class FakeMaster {
+final class FakeMaster implements Forwarder {
     final ConcurrentLinkedQueue<RemotingCommand> passedOn = new ConcurrentLinkedQueue<>();
     final AtomicInteger refusals = new AtomicInteger();
     volatile Exception failure;
@@ -21,24 +20,16 @@ final class FakeMaster {
         this.address = address;
     }
 
-    RemotingClient client() {
-        return (RemotingClient) Proxy.newProxyInstance(
-                FakeMaster.class.getClassLoader(),
-                new Class<?>[] {RemotingClient.class},
-                (proxy, method, arguments) -> {
-                    assertEquals(address, arguments[0]);
-                    answer((RemotingCommand) arguments[1], (InvokeCallback) arguments[3]);
-                    return null;
-                });
-    }
-
-    private void answer(RemotingCommand request, InvokeCallback callback) throws Exception {
-        passedOn.add(request);
+    @Override
+    public CompletableFuture<RemotingCommand> forward(
+            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs) {
+        assertEquals(address, broker);
+        passedOn.add(ProxyForwarder.copyOf(request));
         if (failure != null) {
-            throw failure;
+            return CompletableFuture.failedFuture(failure);
         }
         boolean done = refusals.getAndUpdate(left -> Math.max(0, left - 1)) == 0;
-        callback.operationSucceed(RemotingCommand.createResponseCommand(
+        return CompletableFuture.completedFuture(RemotingCommand.createResponseCommand(
                 done ? ResponseCode.SUCCESS : ResponseCode.SERVICE_NOT_AVAILABLE, null));
     }
 }

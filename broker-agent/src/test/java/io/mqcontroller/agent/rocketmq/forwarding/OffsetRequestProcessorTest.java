@@ -26,15 +26,14 @@ class OffsetRequestProcessorTest {
     private final FakeMaster next = new FakeMaster(MASTER);
     private final WritePermit permit = new WritePermit();
     private final List<RemotingCommand> ownTable = new ArrayList<>();
-    private final SendRelay relay =
-            new SendRelay(next::client, Optional::empty, new SendRelay.Limits(LONG_MS, LONG_MS, 10));
+    private final SendRelay relay = new SendRelay(next, Optional::empty, new SendRelay.Limits(LONG_MS, LONG_MS, 10));
     private Optional<FollowedMaster> following = Optional.empty();
     private boolean stale;
     private volatile Optional<String> master = Optional.empty();
     private volatile long nowMs;
-    private final HeldOffsetQueries held = new HeldOffsetQueries(next::client, () -> master, () -> nowMs);
+    private final HeldOffsetQueries held = new HeldOffsetQueries(next, () -> master, () -> nowMs);
     private final OffsetRequestProcessor offsets = new OffsetRequestProcessor(
-            new Table(), new WritesInProgress(permit), relay::take, held, () -> following, () -> stale, next::client);
+            new Table(), new WritesInProgress(permit), relay::take, held, () -> following, () -> stale, next);
 
     /** RocketMQ's processor, which writes to this broker's own table. */
     private final class Table implements NettyRequestProcessor {
@@ -71,7 +70,7 @@ class OffsetRequestProcessorTest {
     /** What it wrote to its own table would be lost with the next copy of the master's. */
     @Test
     void whoIsNotMasterRefusesWhatAnotherBrokerPassesOn() throws Exception {
-        RemotingCommand passedOn = SendRelay.copyOf(commit());
+        RemotingCommand passedOn = ProxyForwarder.copyOf(commit());
         int refused = ResponseCode.SERVICE_NOT_AVAILABLE;
         assertEquals(
                 refused, offsets.processRequest(clients.context(), passedOn).getCode());

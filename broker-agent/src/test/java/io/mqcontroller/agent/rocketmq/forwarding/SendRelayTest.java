@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -27,7 +26,7 @@ class SendRelayTest {
     private volatile Optional<String> successor = Optional.empty();
 
     private SendRelay relay(SendRelay.Limits limits) {
-        return new SendRelay(next::client, () -> successor, limits);
+        return new SendRelay(next, () -> successor, limits);
     }
 
     @Test
@@ -87,7 +86,7 @@ class SendRelayTest {
         next.refusals.set(1);
         AtomicInteger lookedUp = new AtomicInteger();
         SendRelay relay = new SendRelay(
-                next::client,
+                next,
                 () -> {
                     lookedUp.incrementAndGet();
                     return Optional.of(MASTER);
@@ -127,7 +126,7 @@ class SendRelayTest {
 
     @Test
     void aMasterThatNeverBeginsIsNotWaitedForLongerThanAClientWaits() {
-        next.failure = new RemotingConnectException(MASTER);
+        next.failure = new Forwarder.NotSentException("cannot connect");
         successor = Optional.of(MASTER);
         SendRelay relay = relay(new SendRelay.Limits(LONG_MS, 50, 100));
         relay.open();
@@ -159,9 +158,11 @@ class SendRelayTest {
 
     @Test
     void whoIsInterruptedWhilePassingOnLeavesNothingUnanswered() {
-        next.failure = new InterruptedException();
-        successor = Optional.of(MASTER);
-        SendRelay relay = relay(PATIENT);
+        Forwarder interrupted = (client, request, broker, timeoutMs) -> {
+            Thread.currentThread().interrupt();
+            return next.forward(client, request, broker, timeoutMs);
+        };
+        SendRelay relay = new SendRelay(interrupted, () -> Optional.of(MASTER), PATIENT);
         relay.open();
         relay.take(clients.context(), send(1));
         relay.take(clients.context(), send(2));

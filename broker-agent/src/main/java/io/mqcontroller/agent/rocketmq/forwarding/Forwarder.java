@@ -1,0 +1,25 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.netty.channel.ChannelHandlerContext;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+
+/** Sends a client's request to another broker, which authenticates and authorizes it as if the client had sent it there. */
+public interface Forwarder {
+    /**
+     * Does not wait for the broker; may wait for the name service.
+     *
+     * @return the response; fails with {@link NotSentException} if the broker cannot have received the request
+     */
+    CompletableFuture<RemotingCommand> forward(
+            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs);
+
+    /** Reports that a request has not left this broker, so that sending it again cannot duplicate it. */
+    final class NotSentException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NotSentException(String reason) {
+            super(reason);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.HostPort;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.AttributeKey;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.TlsHelper;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.SerializeType;
+
+/**
+ * Forwards requests with the client's signature, over one connection per client that begins with a {@link ProxyHeader}. The broker's
+ * own client would sign them as the brokers' super user, from the brokers' address.
+ */
+public final class ProxyForwarder implements Forwarder {
+    /** Field of a request that another broker has forwarded, and that is not forwarded once more. */
+    private static final String FORWARDED_FIELD = "_mqcPassedOn";
+
+    private static final int MAX_IN_FLIGHT = 65_535;
+    private static final AttributeKey<UpstreamConnection> UPSTREAM = AttributeKey.valueOf("mqagent-upstream");
+
+    private final Optional<SslContext> tls;
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
+    /** Callers fall back on RocketMQ's processors, which must not run on an event loop. */
+    private final Executor callbacks = Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-forwarded"));
+
+    /** @param tls empty: the broker connects to others without TLS */
+    ProxyForwarder(Optional<SslContext> tls) {
+        this.tls = tls;
+    }
+
+    /** A forwarder that uses TLS as the broker's own client does. */
+    public static ProxyForwarder of(NettyClientConfig client) {
+        try {
+            return new ProxyForwarder(
+                    client.isUseTLS() ? Optional.of(TlsHelper.buildSslContext(true)) : Optional.empty());
+        } catch (IOException | CertificateException e) {
+            throw new IllegalArgumentException("the files of tls.client.* cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    static boolean isForwarded(RemotingCommand request) {
+        return request.getExtFields() != null && request.getExtFields().containsKey(FORWARDED_FIELD);
+    }
+
+    @Override
+    public CompletableFuture<RemotingCommand> forward(
+            ChannelHandlerContext ctx, RemotingCommand request, String broker, long timeoutMs) {
+        if (!inFlight.tryAcquire()) {
+            return CompletableFuture.failedFuture(new NotSentException("too many requests are being forwarded"));
+        }
+        CompletableFuture<RemotingCommand> response = new CompletableFuture<>();
+        CompletableFuture<RemotingCommand> result = new CompletableFuture<>();
+        response.orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
+                .whenComplete((received, failure) -> callbacks.execute(() -> {
+                    inFlight.release();
+                    if (failure == null) {
+                        result.complete(received);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                }));
+        Channel client = ctx.channel();
+        try {
+            InetSocketAddress address = HostPort.resolve(broker).get(0);
+            RemotingCommand copy = copyOf(request);
+            client.eventLoop().execute(() -> send(client, address, copy, response));
+        } catch (IOException | RejectedExecutionException e) {
+            response.completeExceptionally(new NotSentException("cannot connect to " + broker + ": " + e.getMessage()));
+        }
+        return result;
+    }
+
+    private void send(
+            Channel client,
+            InetSocketAddress broker,
+            RemotingCommand request,
+            CompletableFuture<RemotingCommand> response) {
+        UpstreamConnection upstream = client.attr(UPSTREAM).get();
+        if (upstream == null || !upstream.leadsTo(broker)) {
+            Optional<ProxyHeader> header = headerFor(client);
+            if (header.isEmpty()) {
+                response.completeExceptionally(
+                        new NotSentException("the client's address is not an IP address and port"));
+                return;
+            }
+            if (upstream != null) {
+                upstream.closeWhenIdle();
+            }
+            upstream = new UpstreamConnection(client, broker, header.get(), tls);
+            client.attr(UPSTREAM).set(upstream);
+        }
+        upstream.send(request, response);
+    }
+
+    /** RocketMQ's address of a client is the one that its ACL sees. */
+    private static Optional<ProxyHeader> headerFor(Channel client) {
+        return ProxyHeader.parseAddress(RemotingHelper.parseChannelRemoteAddr(client))
+                .map(source -> new ProxyHeader(source, BornHosts.of(client).orElse(source)));
+    }
+
+    static RemotingCommand copyOf(RemotingCommand request) {
+        RemotingCommand copy = RemotingCommand.createRequestCommand(request.getCode(), null);
+        copy.setLanguage(request.getLanguage());
+        copy.setVersion(request.getVersion());
+        copy.setExtFields(request.getExtFields() == null ? new HashMap<>() : new HashMap<>(request.getExtFields()));
+        // A signature covers the values of the fields, so an empty value leaves it valid. Only JSON keeps an empty
+        // value.
+        copy.getExtFields().put(FORWARDED_FIELD, "");
+        copy.setSerializeTypeCurrentRPC(SerializeType.JSON);
+        copy.setBody(request.getBody());
+        return copy;
+    }
+}

@@ -1,0 +1,165 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.remoting.netty.NettyDecoder;
+import org.apache.rocketmq.remoting.netty.NettyEncoder;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+
+/** Carries the forwarded requests of one client to one broker. It runs on the client's event loop, and ends after the client's channel. */
+final class UpstreamConnection extends ChannelInboundHandlerAdapter {
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+
+    private final InetSocketAddress broker;
+    private final Channel channel;
+    private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
+    private final List<RemotingCommand> unsent = new ArrayList<>();
+    private State state = State.CONNECTING;
+    private boolean closesWhenIdle;
+
+    private enum State {
+        CONNECTING,
+        OPEN,
+        /** It was never open, so nothing was sent. */
+        FAILED,
+        CLOSED
+    }
+
+    UpstreamConnection(Channel client, InetSocketAddress broker, ProxyHeader header, Optional<SslContext> tls) {
+        this.broker = broker;
+        ChannelFuture connect = new Bootstrap()
+                .group(client.eventLoop())
+                .channel(client.getClass())
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+                .handler(new NettyEncoder())
+                .connect(broker);
+        channel = connect.channel();
+        connect.addListener(connected -> {
+            if (connected.isSuccess()) {
+                begin(client, header, tls);
+            } else {
+                end();
+            }
+        });
+    }
+
+    private void begin(Channel client, ProxyHeader header, Optional<SslContext> tls) {
+        ChannelFutureListener clientClosed = closed -> closeWhenIdle();
+        channel.closeFuture().addListener(closed -> {
+            client.closeFuture().removeListener(clientClosed);
+            end();
+        });
+        client.closeFuture().addListener(clientClosed);
+        channel.pipeline().addLast(new NettyDecoder(), this);
+        // The header precedes the TLS handshake.
+        channel.writeAndFlush(Unpooled.wrappedBuffer(header.encode()));
+        if (tls.isEmpty()) {
+            open();
+            return;
+        }
+        SslHandler encryption = tls.get().newHandler(channel.alloc());
+        channel.pipeline().addFirst(encryption);
+        encryption.handshakeFuture().addListener(this::onHandshake);
+    }
+
+    private void onHandshake(Future<?> handshake) {
+        if (handshake.isSuccess()) {
+            open();
+        } else {
+            channel.close();
+        }
+    }
+
+    private void open() {
+        if (state == State.CONNECTING) {
+            state = State.OPEN;
+            // A request that has timed out meanwhile is not sent: the client may have sent it elsewhere.
+            unsent.stream()
+                    .filter(request -> pending.containsKey(request.getOpaque()))
+                    .forEach(this::write);
+            unsent.clear();
+        }
+    }
+
+    private void end() {
+        state = state == State.OPEN ? State.CLOSED : State.FAILED;
+        unsent.clear();
+        List.copyOf(pending.values()).forEach(this::fail);
+    }
+
+    private void fail(CompletableFuture<RemotingCommand> response) {
+        response.completeExceptionally(
+                state == State.FAILED
+                        ? new NotSentException("cannot connect to " + broker)
+                        : new IOException(broker + " closed the connection"));
+    }
+
+    boolean leadsTo(InetSocketAddress address) {
+        return broker.equals(address) && (state == State.CONNECTING || state == State.OPEN);
+    }
+
+    void send(RemotingCommand request, CompletableFuture<RemotingCommand> response) {
+        if (state == State.FAILED || state == State.CLOSED) {
+            response.completeExceptionally(new NotSentException("cannot connect to " + broker));
+            return;
+        }
+        pending.put(request.getOpaque(), response);
+        response.whenComplete((received, failure) -> channel.eventLoop().execute(() -> forget(request)));
+        if (state == State.OPEN) {
+            write(request);
+        } else {
+            unsent.add(request);
+        }
+    }
+
+    private void write(RemotingCommand request) {
+        channel.writeAndFlush(request).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    }
+
+    private void forget(RemotingCommand request) {
+        pending.remove(request.getOpaque());
+        if (closesWhenIdle) {
+            closeWhenIdle();
+        }
+    }
+
+    /** A client may close its connection right after a one-way request, which is still to be forwarded. */
+    void closeWhenIdle() {
+        closesWhenIdle = true;
+        if (pending.isEmpty()) {
+            channel.close();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (message instanceof RemotingCommand response && response.isResponseType()) {
+            Optional.ofNullable(pending.get(response.getOpaque())).ifPresent(waiting -> waiting.complete(response));
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        ctx.close();
+    }
+}

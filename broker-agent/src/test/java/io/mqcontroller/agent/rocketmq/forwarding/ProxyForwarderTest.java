@@ -1,0 +1,177 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.SerializeType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Forwards to RocketMQ's own server, which also plays the forwarding broker. */
+@Tag("stores")
+class ProxyForwarderTest {
+    private static final long TIMEOUT_MS = 30_000;
+    private static final BlockingQueue<Received> RECEIVED = new LinkedBlockingQueue<>();
+    private static NettyRemotingServer server;
+
+    private record Received(ChannelHandlerContext ctx, RemotingCommand request) {}
+
+    private final Forwarder plain = new ProxyForwarder(Optional.empty());
+
+    @BeforeAll
+    static void start() {
+        NettyServerConfig config = new NettyServerConfig();
+        config.setBindAddress("127.0.0.1");
+        config.setListenPort(0);
+        server = new NettyRemotingServer(config);
+        server.registerProcessor(
+                RequestCode.SEND_MESSAGE,
+                new NettyRequestProcessor() {
+                    @Override
+                    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+                        RECEIVED.add(new Received(ctx, request));
+                        return null;
+                    }
+
+                    @Override
+                    public boolean rejectRequest() {
+                        return false;
+                    }
+                },
+                null);
+        server.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.shutdown();
+    }
+
+    private static Socket client(String header) throws IOException {
+        Socket client = new Socket("127.0.0.1", server.localListenPort());
+        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE, null);
+        request.setSerializeTypeCurrentRPC(SerializeType.ROCKETMQ);
+        request.addExtField("AccessKey", "app");
+        request.addExtField("Signature", "of-app");
+        client.getOutputStream().write((header.isEmpty() ? "" : header + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        client.getOutputStream().write(request.encode().array());
+        return client;
+    }
+
+    private static Received next() throws InterruptedException {
+        return assertInstanceOf(Received.class, RECEIVED.poll(TIMEOUT_MS, TimeUnit.MILLISECONDS));
+    }
+
+    private static CompletableFuture<RemotingCommand> forward(Forwarder forwarder, Received from) {
+        return forwarder.forward(from.ctx(), from.request(), "127.0.0.1:" + server.localListenPort(), TIMEOUT_MS);
+    }
+
+    private static void respond(Received to) {
+        SendRelay.answer(to.ctx(), to.request(), RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, "stored"));
+    }
+
+    private static SocketAddress bornHost(Received received, boolean fromReplica) {
+        BornHosts hosts = new BornHosts(channel -> fromReplica);
+        hosts.onRequest(received.ctx().channel());
+        MessageExt message = new MessageExt();
+        message.setBornHost(received.ctx().channel().remoteAddress());
+        hosts.executeBeforePutMessage(message);
+        return message.getBornHost();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,''", "true,''", "false,PROXY TCP4 10.1.2.3 10.0.0.1 4711 10911"})
+    void theMasterSeesTheClientsAddressAndSignature(boolean tls, String header) throws Exception {
+        NettyClientConfig config = new NettyClientConfig();
+        config.setUseTLS(tls);
+        try (Socket client = client(header)) {
+            Received direct = next();
+            CompletableFuture<RemotingCommand> response = forward(ProxyForwarder.of(config), direct);
+            Received forwarded = next();
+
+            assertEquals(
+                    header.isEmpty() ? "127.0.0.1:" + client.getLocalPort() : "10.1.2.3:4711",
+                    RemotingHelper.parseChannelRemoteAddr(forwarded.ctx().channel()));
+            assertEquals(
+                    Map.of("AccessKey", "app", "Signature", "of-app", "_mqcPassedOn", ""),
+                    forwarded.request().getExtFields());
+            assertEquals(tls, forwarded.ctx().pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) != null);
+            assertEquals(client.getLocalSocketAddress(), bornHost(forwarded, true));
+            respond(forwarded);
+            assertEquals("stored", response.get().getRemark());
+        }
+    }
+
+    @Test
+    void onlyAReplicaCanNameTheBornHost() throws Exception {
+        client("").close();
+        forward(plain, next());
+        Received forwarded = next();
+        InetSocketAddress forwarder =
+                (InetSocketAddress) forwarded.ctx().channel().remoteAddress();
+        assertEquals(forwarder, bornHost(forwarded, false));
+        respond(forwarded);
+    }
+
+    @Test
+    void theRequestOfAClientThatHasLeftIsForwardedAndThenTheConnectionEnds() throws Exception {
+        client("").close();
+        Received direct = next();
+        await().until(() -> !direct.ctx().channel().isOpen());
+        CompletableFuture<RemotingCommand> response = forward(plain, direct);
+        Received forwarded = next();
+        respond(forwarded);
+        assertEquals("stored", response.get().getRemark());
+        assertTrue(forwarded.ctx().channel().closeFuture().await(TIMEOUT_MS));
+    }
+
+    /** A request that the master may have received must not be sent again. */
+    @Test
+    void aFailureTellsWhetherTheRequestWasSent() throws Exception {
+        try (Socket client = client("");
+                Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(client.getInetAddress(), 0));
+            Received direct = next();
+            CompletableFuture<RemotingCommand> refused = plain.forward(
+                    direct.ctx(), direct.request(), "127.0.0.1:" + notListening.getLocalPort(), TIMEOUT_MS);
+            assertInstanceOf(
+                    Forwarder.NotSentException.class,
+                    assertThrows(ExecutionException.class, refused::get).getCause());
+
+            CompletableFuture<RemotingCommand> lost = forward(plain, direct);
+            next().ctx().close();
+            assertInstanceOf(
+                    IOException.class,
+                    assertThrows(ExecutionException.class, lost::get).getCause());
+        }
+    }
+}

@@ -46,6 +46,19 @@ public final class FrameDecoder extends ByteToMessageDecoder {
         payloads = new PayloadReader(expectedPreface, maxPayloadBytes);
     }
 
+    /** A decoder that takes only frames up to {@link #MAX_FIRST_PAYLOAD_BYTES} until the connection is {@link Admitted}. */
+    public static FrameDecoder limitedUntilAdmitted(int expectedPreface) {
+        return new FrameDecoder(expectedPreface, MAX_FIRST_PAYLOAD_BYTES);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+        if (event == Admitted.EVENT) {
+            payloads.allowLongestFrames();
+        }
+        super.userEventTriggered(ctx, event);
+    }
+
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         if (failed) {

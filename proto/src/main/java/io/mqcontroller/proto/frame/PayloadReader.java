@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
  */
 public final class PayloadReader {
     private final int expectedPreface;
-    private final int maxPayloadBytes;
+    private int maxPayloadBytes;
     private boolean prefaceRead;
     private boolean firstFrameRead;
 
@@ -19,6 +19,10 @@ public final class PayloadReader {
     public PayloadReader(int expectedPreface, int maxPayloadBytes) {
         this.expectedPreface = expectedPreface;
         this.maxPayloadBytes = Math.min(maxPayloadBytes, FrameDecoder.MAX_PAYLOAD_BYTES);
+    }
+
+    void allowLongestFrames() {
+        maxPayloadBytes = FrameDecoder.MAX_PAYLOAD_BYTES;
     }
 
     /**

@@ -183,7 +183,7 @@ public final class MessageCodec {
                                 frame.getRecoveryConfirmed().getTerm(),
                                 frame.getRecoveryConfirmed().getRecoveryId(),
                                 frame.getRecoveryConfirmed().getThroughIndex());
-                    case HELLO, HELLO_REPLY, PROOF, PING, PONG, APPLICATION, KIND_NOT_SET -> null;
+                    case HELLO, HELLO_REPLY, CHALLENGE, PROOF, PING, PONG, APPLICATION, KIND_NOT_SET -> null;
                 });
     }
 

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -76,20 +77,48 @@ public final class KnownStores {
      * @param replaces whether the store says that it takes the place of a damaged one: then it does
      */
     public synchronized boolean isStoreOf(NodeId member, long number, boolean replaces) throws IOException {
-        Long known = members.get(member);
-        if (known != null && known == number) {
-            return true;
-        } else if (known != null && !replaces || members.size() >= MAX_MEMBERS) {
+        if (!mayBeStoreOf(member, number, replaces)) {
             return false;
         }
-        put(keyOf(member.value()), number);
-        members.put(member, number);
+        if (!Long.valueOf(number).equals(members.get(member))) {
+            put(keyOf(member.value()), number);
+            members.put(member, number);
+        }
         return true;
     }
 
+    /** What {@link #isStoreOf} would return; remembers nothing. */
+    public synchronized boolean mayBeStoreOf(NodeId member, long number, boolean replaces) {
+        Long known = members.get(member);
+        return known == null ? members.size() < MAX_MEMBERS : known == number || replaces;
+    }
+
+    /** The numbers of the other members' stores. */
+    public synchronized SortedMap<NodeId, Long> members() {
+        return new TreeMap<>(members);
+    }
+
+    /** Replaces all remembered numbers in one durable write, to repair wrong ones. Blocks. */
+    public synchronized void replaceMembers(Map<NodeId, Long> numbers) throws IOException {
+        database.writeSynced(batch -> {
+            for (NodeId member : members.keySet()) {
+                batch.delete(database.handle(Family.IDENTITY), keyOf(member.value()));
+            }
+            for (Map.Entry<NodeId, Long> member : numbers.entrySet()) {
+                batch.put(
+                        database.handle(Family.IDENTITY), keyOf(member.getKey().value()), bytesOf(member.getValue()));
+            }
+        });
+        members.clear();
+        members.putAll(numbers);
+    }
+
     private void put(byte[] key, long number) throws IOException {
-        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
-        database.writeSynced(batch -> batch.put(database.handle(Family.IDENTITY), key, value));
+        database.writeSynced(batch -> batch.put(database.handle(Family.IDENTITY), key, bytesOf(number)));
+    }
+
+    private static byte[] bytesOf(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
     private static byte[] keyOf(String member) {

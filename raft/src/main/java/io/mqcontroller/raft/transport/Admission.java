@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Admission {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+    private static final int MAX_ID_CHARS = 255;
 
     private final PeerSettings settings;
     private final Executor blocking;
@@ -43,15 +44,32 @@ final class Admission {
         removed = Collections.unmodifiableSortedSet(new TreeSet<>(removedMembers));
     }
 
-    /** @param then told whether it is refused, perhaps on another thread; not at all if the process is ending */
+    /**
+     * Decides, and remembers the store of an accepted member. Only for a peer that has authenticated, or does not have to.
+     *
+     * @param then told whether it is refused, perhaps on another thread; not at all if the process is ending
+     */
     void decide(Hello hello, Consumer<Optional<Refused>> then) {
+        decide(hello, settings.stores()::isStoreOf, then);
+    }
+
+    /** Tells what {@link #decide} would, and remembers nothing. */
+    void preview(Hello hello, Consumer<Optional<Refused>> then) {
+        decide(hello, settings.stores()::mayBeStoreOf, then);
+    }
+
+    private interface StoreCheck {
+        boolean passes(NodeId peer, long number, boolean replaces) throws IOException;
+    }
+
+    private void decide(Hello hello, StoreCheck check, Consumer<Optional<Refused>> then) {
         Optional<Refused> refused = refusalOf(hello);
         if (refused.isPresent()) {
             then.accept(refused);
             return;
         }
         try {
-            blocking.execute(() -> then.accept(refusalOfStore(hello)));
+            blocking.execute(() -> then.accept(refusalOfStore(hello, check)));
         } catch (RejectedExecutionException closing) {
             LOG.debug("event=hello_not_decided reason=stopping");
         }
@@ -69,6 +87,7 @@ final class Admission {
                     + RefusalLog.said(hello.getWantedNodeId())));
         }
         if (hello.getNodeId().isBlank()
+                || hello.getNodeId().length() > MAX_ID_CHARS
                 || hello.getNodeId().equals(settings.self().value())) {
             return Optional.of(
                     Refused.because("the dialling member says \"" + dialler + "\", and this is " + settings.self()));
@@ -88,11 +107,11 @@ final class Admission {
         return Optional.empty();
     }
 
-    private Optional<Refused> refusalOfStore(Hello hello) {
+    private Optional<Refused> refusalOfStore(Hello hello, StoreCheck check) {
         String dialler = RefusalLog.said(hello.getNodeId());
         try {
             NodeId member = new NodeId(hello.getNodeId());
-            if (settings.stores().isStoreOf(member, hello.getStoreNumber(), hello.getReplacesLost())) {
+            if (check.passes(member, hello.getStoreNumber(), hello.getReplacesLost())) {
                 return Optional.empty();
             }
             return Optional.of(new Refused(

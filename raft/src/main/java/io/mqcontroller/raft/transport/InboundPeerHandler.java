@@ -1,11 +1,7 @@
 package io.mqcontroller.raft.transport;
 
-import com.google.protobuf.ByteString;
-import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
-import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.proto.raft.Hello;
-import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.proto.raft.Pong;
 import io.mqcontroller.raft.codec.MessageCodec;
@@ -13,18 +9,19 @@ import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The accepting end of a peer's connection: checks which member dialled, then delivers its messages. Closes a
- * connection that says nothing for the silence timeout: the dialling end pings four times in that time.
+ * The accepting end of a peer's connection: delivers its messages once the {@link InboundHandshake} has admitted it. Closes a
+ * connection that is not admitted within the silence timeout, or says nothing for that long: the dialling end pings four times in it.
  */
 final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     static final int PROTOCOL_VERSION = 1;
@@ -37,16 +34,13 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private final PeerLinks links;
     private final PeerSecurity security;
 
-    private boolean greeted;
-    /** The member that has greeted and was not refused, until its next frame shows whether it proves itself. */
-    private Optional<Greeting> greeting = Optional.empty();
+    /** Frames of an authenticated member that arrived while its store was being recorded. */
+    private final List<PeerFrame> early = new ArrayList<>();
 
+    private InboundHandshake handshake;
     private Optional<NodeId> from = Optional.empty();
-    private boolean refused;
     private long lastHeardNanos = System.nanoTime();
     private ScheduledFuture<?> watching;
-
-    private record Greeting(Hello hello, PeerProof proof) {}
 
     InboundPeerHandler(
             PeerSettings settings,
@@ -67,6 +61,8 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
+        handshake =
+                new InboundHandshake(ctx, settings, admission, links, security, refusals, hello -> welcome(ctx, hello));
         long timeoutMs = settings.silenceTimeoutMs();
         watching = ctx.executor()
                 .scheduleAtFixedRate(() -> closeIfSilent(ctx), timeoutMs, timeoutMs / 2, TimeUnit.MILLISECONDS);
@@ -81,22 +77,26 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf payload) throws IOException {
-        lastHeardNanos = System.nanoTime();
-        if (refused) {
+        if (handshake.isRefused()) {
             return;
         }
         PeerFrame frame = PeerFrame.parseFrom(payload.nioBuffer());
-        if (!greeted) {
-            onFirstFrame(ctx, frame);
-            return;
+        if (!handshake.isDone()) {
+            handshake.onFrame(frame);
         }
-        if (greeting.isPresent() && !frame.hasPing()) {
-            onProofOrNone(ctx, greeting.get(), frame);
+        if (from.isPresent()) {
+            deliver(ctx, frame);
+        } else if (handshake.isAuthenticated()) {
+            early.add(frame);
         }
-        if (from.isEmpty() || frame.hasProof()) {
-            // The peer sends more before it was answered, which a member does not do, except for pings.
-            return;
-        } else if (frame.hasPing()) {
+    }
+
+    private void deliver(ChannelHandlerContext ctx, PeerFrame frame) {
+        lastHeardNanos = System.nanoTime();
+        if (frame.hasPing()) {
+            if (frame.getPing().getGraceEnded() && handshake.isAuthenticated()) {
+                security.onGraceEndedByPeer();
+            }
             ctx.write(FrameWriter.frame(
                     ctx.alloc(),
                     PeerFrame.newBuilder()
@@ -112,88 +112,11 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Nothing more is read before it is decided whether the connection is taken. */
-    private void onFirstFrame(ChannelHandlerContext ctx, PeerFrame frame) {
-        greeted = true;
-        ctx.channel().config().setAutoRead(false);
-        if (!frame.hasHello()) {
-            String reason = "a connection begins with hello, not with " + frame.getKindCase();
-            answer(ctx, frame.getHello(), Optional.of(Admission.Refused.because(reason)));
-            return;
-        }
-        admission.decide(
-                frame.getHello(), refused -> ctx.executor().execute(() -> answer(ctx, frame.getHello(), refused)));
-    }
-
-    private void answer(ChannelHandlerContext ctx, Hello hello, Optional<Admission.Refused> decision) {
-        PeerProof proof = new PeerProof(
-                settings.cluster(),
-                hello.getNodeId(),
-                settings.self().value(),
-                hello.getNonce(),
-                security.secret().isPresent() ? SecretProof.random() : ByteString.EMPTY);
-        HelloReply.Builder reply = HelloReply.newBuilder()
-                .setProtocolVersion(PROTOCOL_VERSION)
-                .setIncarnation(settings.stores().ownIncarnation())
-                .setReplacesLost(settings.stores().ownReplacesLost())
-                .addCapabilities(Transport.MEMBERSHIP)
-                .addAllCapabilities(settings.capabilities())
-                .setChallenge(proof.challenge());
-        security.secret().ifPresent(secret -> reply.setProof(proof.make(PeerProof.By.ACCEPTING, secret)));
-        decision.ifPresent(no -> reply.setRefusal(no.reason()).setRefusalKind(no.kind()));
-        ctx.write(FrameWriter.preface(ctx.alloc(), FrameDecoder.PEER_PREFACE));
-        ByteBuf frame = FrameWriter.frame(
-                ctx.alloc(), PeerFrame.newBuilder().setHelloReply(reply).build());
-        if (decision.isPresent()) {
-            refused = true;
-            refusals.log(ctx.channel(), decision.get().reason());
-            ctx.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE);
-            return;
-        }
-        NodeId peer = new NodeId(hello.getNodeId());
-        if (security.isCertified(ctx.channel(), peer)) {
-            security.onAccepted(ctx.channel(), peer, true);
-            welcome(ctx, hello);
-        } else {
-            greeting = Optional.of(new Greeting(hello, proof));
-            if (!security.demandsProof()) {
-                welcome(ctx, hello);
-            }
-        }
-        ctx.writeAndFlush(frame, ctx.voidPromise());
-        ctx.channel().config().setAutoRead(true);
-    }
-
-    /** The first frame behind the hello is the proof, if the member gives one. */
-    private void onProofOrNone(ChannelHandlerContext ctx, Greeting by, PeerFrame frame) {
-        greeting = Optional.empty();
-        NodeId peer = new NodeId(by.hello().getNodeId());
-        boolean proved = security.secret()
-                .filter(secret -> by.proof()
-                        .isRight(PeerProof.By.DIALLING, secret, frame.getProof().getProof()))
-                .isPresent();
-        security.onAccepted(ctx.channel(), peer, proved);
-        if (from.isPresent()) {
-            return;
-        }
-        if (proved) {
-            welcome(ctx, by.hello());
-            return;
-        }
-        refused = true;
-        refusals.log(
-                ctx.channel(),
-                "who calls himself " + peer + " has "
-                        + (frame.hasProof()
-                                ? "another secret than this member"
-                                : "neither a certificate for that id nor a secret"));
-        ctx.close();
-    }
-
     /** Takes what comes over this connection for the member's from now on. */
     private void welcome(ChannelHandlerContext ctx, Hello hello) {
         NodeId peer = new NodeId(hello.getNodeId());
         from = Optional.of(peer);
+        lastHeardNanos = System.nanoTime();
         links.onHello(peer, hello.getAddress());
         links.onDialled(peer, hello.getDialledByFile());
         Channel older = inbound.put(peer, ctx.channel());
@@ -204,6 +127,9 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             // The connection was closed while it was decided on: then no later event will remove it.
             inbound.remove(peer, ctx.channel());
         }
+        early.forEach(frame -> deliver(ctx, frame));
+        early.clear();
+        ctx.flush();
     }
 
     @Override
@@ -214,11 +140,7 @@ final class InboundPeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     /** A frame that can't be read ends this connection and nothing else. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (!refused) {
-            refused = true;
-            refusals.log(ctx.channel(), RefusalLog.said(ConnectionFailure.inWords(cause)));
-        }
-        ctx.close();
+        handshake.abort(RefusalLog.said(ConnectionFailure.inWords(cause)));
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class NettyTransport implements Transport {
             return;
         }
         channel.pipeline()
-                .addLast(new FrameDecoder(FrameDecoder.PEER_PREFACE))
+                .addLast(FrameDecoder.limitedUntilAdmitted(FrameDecoder.PEER_PREFACE))
                 .addLast(new InboundPeerHandler(
                         settings, receiver.get(), inbound, refusals, admission, links, security));
     }

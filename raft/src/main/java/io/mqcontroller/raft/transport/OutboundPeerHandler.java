@@ -8,7 +8,6 @@ import io.mqcontroller.proto.raft.Hello;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
 import io.mqcontroller.proto.raft.Ping;
-import io.mqcontroller.proto.raft.Proof;
 import io.mqcontroller.raft.core.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
@@ -37,6 +36,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
     private long submittedBytes;
     private long takenBytes;
     private long pings;
+    private boolean challenged;
     private ScheduledFuture<?> pinging;
     private String reason = "the connection was closed by the peer";
 
@@ -68,6 +68,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
                         .setReplacesLost(settings.stores().ownReplacesLost())
                         .setAddress(settings.address())
                         .setDialledByFile(byFile)
+                        .addCapabilities(PeerProof.DIALLER_FIRST)
                         .setNonce(nonce))
                 .build();
     }
@@ -83,7 +84,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
             send(
                     ctx,
                     PeerFrame.newBuilder()
-                            .setPing(Ping.newBuilder().setNumber(++pings))
+                            .setPing(Ping.newBuilder().setNumber(++pings).setGraceEnded(security.hasGraceEnded()))
                             .build());
         }
     }
@@ -115,7 +116,9 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
         lastHeardNanos = System.nanoTime();
         try {
             PeerFrame frame = PeerFrame.parseFrom(((ByteBuf) payload).nioBuffer());
-            if (frame.hasHelloReply()) {
+            if (frame.hasChallenge()) {
+                prove(ctx, frame.getChallenge().getChallenge());
+            } else if (frame.hasHelloReply()) {
                 onHelloReply(ctx, frame.getHelloReply());
             }
         } finally {
@@ -123,25 +126,32 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
         }
     }
 
+    private PeerProof proofOver(ByteString challenge) {
+        return new PeerProof(settings.cluster(), settings.self().value(), peer.value(), nonce, challenge);
+    }
+
+    private void prove(ChannelHandlerContext ctx, ByteString challenge) {
+        if (!challenged) {
+            challenged = true;
+            send(ctx, proofOver(challenge).answer(security.secret()));
+        }
+    }
+
     private void onHelloReply(ChannelHandlerContext ctx, HelloReply reply) {
-        PeerProof proof =
-                new PeerProof(settings.cluster(), settings.self().value(), peer.value(), nonce, reply.getChallenge());
+        PeerProof proof = proofOver(reply.getChallenge());
         boolean proved = security.isCertified(ctx.channel(), peer)
                 || security.secret()
                         .filter(secret -> proof.isRight(PeerProof.By.ACCEPTING, secret, reply.getProof()))
                         .isPresent();
         if (!proved && security.demandsProof()) {
             // Not even a refusal counts from a stranger: this member might take itself for removed.
-            end(ctx, "what answers there does not prove that it is " + peer);
+            String said = reply.getRefusal().isEmpty() ? "" : "; it says: " + RefusalLog.said(reply.getRefusal());
+            end(ctx, "what answers there does not prove that it is " + peer + said);
             return;
         }
-        if (!reply.getChallenge().isEmpty()) {
-            security.secret()
-                    .ifPresent(secret -> send(
-                            ctx,
-                            PeerFrame.newBuilder()
-                                    .setProof(Proof.newBuilder().setProof(proof.make(PeerProof.By.DIALLING, secret)))
-                                    .build()));
+        if (!reply.getChallenge().isEmpty() && security.secret().isPresent()) {
+            // An older member sends its challenge only now, with its own proof.
+            prove(ctx, reply.getChallenge());
         }
         if (reply.getRefusal().isEmpty()) {
             link.onReady(ctx.channel(), new HashSet<>(reply.getCapabilitiesList()), !reply.getReplacesLost());

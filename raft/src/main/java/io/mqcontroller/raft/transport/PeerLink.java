@@ -72,10 +72,12 @@ final class PeerLink {
 
     private volatile boolean answeredByFile;
 
+    /** Written by the event loop only. */
+    private volatile State state = State.IDLE;
+
     // Owned by the event loop.
     private InetSocketAddress address;
     private long failingSinceNanos;
-    private State state = State.IDLE;
     private Optional<Channel> channel = Optional.empty();
     private long pauseMs = FIRST_PAUSE_MS;
     private long notBeforeNanos = System.nanoTime();
@@ -123,6 +125,11 @@ final class PeerLink {
     /** Whether the peer answered last at the address of this member's file, and not at the one in the log. */
     boolean answeredByFile() {
         return answeredByFile;
+    }
+
+    /** Whether the peer has answered on a connection that is still open, so that its capabilities are current. */
+    boolean isReady() {
+        return state == State.READY;
     }
 
     boolean hasAnswered() {
@@ -268,9 +275,9 @@ final class PeerLink {
         if (state != State.DIALLING || !channel.equals(Optional.of(answered))) {
             return;
         }
-        state = State.READY;
         capabilities = Set.copyOf(known);
         welcomed = true;
+        state = State.READY;
         answeredByFile = isByFile();
         pauseMs = FIRST_PAUSE_MS;
         loggedFailure = Optional.empty();

@@ -113,6 +113,15 @@ final class PeerLinks implements AutoCloseable {
         });
     }
 
+    /** The link to a member of the configuration or of the settings. Never dials an address that only a hello has named. */
+    synchronized Optional<PeerLink> findOrOpen(NodeId peer) {
+        InetSocketAddress inSettings = settings.peers().get(peer);
+        if (!closed && inSettings != null && find(peer).isEmpty()) {
+            unknown.put(peer, open(peer, PeerAddresses.only(inSettings)));
+        }
+        return find(peer);
+    }
+
     /** Remembers at which of this member's addresses a peer has found it. */
     void onDialled(NodeId peer, boolean byFile) {
         foundByFile.put(peer, byFile);

@@ -2,7 +2,10 @@ package io.mqcontroller.raft.transport;
 
 import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.proto.raft.PeerFrame;
+import io.mqcontroller.proto.raft.Proof;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Proves to the other end of a connection that this one has the secret of the members: over a random text of each end, the cluster
@@ -12,6 +15,9 @@ import java.util.List;
  * @param challenge of the accepting member
  */
 record PeerProof(String cluster, String dialling, String accepting, ByteString nonce, ByteString challenge) {
+    /** Capability of members that prove themselves when they dial, before the accepting member does. */
+    static final String DIALLER_FIRST = "dialler-proves-first";
+
     /** The end that proves itself. */
     enum By {
         DIALLING,
@@ -32,5 +38,13 @@ record PeerProof(String cluster, String dialling, String accepting, ByteString n
 
     boolean isRight(By by, String secret, ByteString proof) {
         return SecretProof.isSame(make(by, secret), proof);
+    }
+
+    /** The dialling member's answer to the challenge. */
+    PeerFrame answer(Optional<String> secret) {
+        ByteString proof = secret.map(known -> make(By.DIALLING, known)).orElse(ByteString.EMPTY);
+        return PeerFrame.newBuilder()
+                .setProof(Proof.newBuilder().setProof(proof))
+                .build();
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.raft.transport;
 
+import com.google.protobuf.ByteString;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
@@ -26,9 +27,13 @@ import java.util.concurrent.TimeUnit;
 final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
     private final PeerSettings settings;
     private final NodeId wanted;
+    private final PeerSecurity security;
     private final CompletableFuture<Long> incarnation;
+    private final ByteString nonce = SecretProof.random();
 
-    private PeerQuestion(PeerSettings settings, NodeId wanted, CompletableFuture<Long> incarnation) {
+    private PeerQuestion(
+            PeerSettings settings, NodeId wanted, PeerSecurity security, CompletableFuture<Long> incarnation) {
+        this.security = security;
         this.settings = settings;
         this.wanted = wanted;
         this.incarnation = incarnation;
@@ -53,7 +58,7 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
                         security.onDialled(created, wanted, resolved);
                         created.pipeline()
                                 .addLast(new FrameDecoder(FrameDecoder.PEER_PREFACE))
-                                .addLast(new PeerQuestion(settings, wanted, incarnation));
+                                .addLast(new PeerQuestion(settings, wanted, security, incarnation));
                     }
                 })
                 .connect(resolved);
@@ -73,15 +78,22 @@ final class PeerQuestion extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         ctx.write(FrameWriter.preface(ctx.alloc(), FrameDecoder.PEER_PREFACE));
-        ctx.writeAndFlush(FrameWriter.frame(
-                ctx.alloc(), OutboundPeerHandler.hello(settings, wanted, false, SecretProof.random())));
+        ctx.writeAndFlush(FrameWriter.frame(ctx.alloc(), OutboundPeerHandler.hello(settings, wanted, false, nonce)));
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf payload) throws IOException {
         PeerFrame frame = PeerFrame.parseFrom(payload.nioBuffer());
         HelloReply reply = frame.getHelloReply();
-        if (!frame.hasHelloReply() || !reply.getRefusal().isEmpty()) {
+        if (frame.hasChallenge()) {
+            PeerProof proof = new PeerProof(
+                    settings.cluster(),
+                    settings.self().value(),
+                    wanted.value(),
+                    nonce,
+                    frame.getChallenge().getChallenge());
+            ctx.writeAndFlush(FrameWriter.frame(ctx.alloc(), proof.answer(security.secret())));
+        } else if (!frame.hasHelloReply() || !reply.getRefusal().isEmpty()) {
             incarnation.completeExceptionally(new IOException("refused: " + RefusalLog.said(reply.getRefusal())));
         } else {
             incarnation.complete(reply.getIncarnation());

@@ -37,4 +37,17 @@ public interface PeerSecurity {
 
     /** Told once for each accepted connection whether the member has proved who it is. */
     default void onAccepted(Channel channel, NodeId peer, boolean proved) {}
+
+    /** How long the check of a proof on this connection has to wait, because of failures from its address; 0: not at all. */
+    default long throttleMs(Channel channel) {
+        return 0;
+    }
+
+    /** Whether the application has ended its grace period for clients without credentials. The other members are told. */
+    default boolean hasGraceEnded() {
+        return false;
+    }
+
+    /** Told repeatedly that an authenticated member {@link #hasGraceEnded has ended its grace period}. */
+    default void onGraceEndedByPeer() {}
 }

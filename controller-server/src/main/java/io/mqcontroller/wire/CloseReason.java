@@ -16,10 +16,12 @@ public enum CloseReason {
     NO_FIRST_REQUEST,
     /** Our own protocol: not a frame, or a frame whose payload cannot be read. */
     BAD_FRAME,
-    /** Our own protocol: no hello in time, or something else before it. */
+    /** Our own protocol: no hello or no authentication in time, or something else before the hello. */
     NO_HELLO,
     /** Our own protocol: the hello was for another cluster or version. */
     REFUSED_HELLO,
+    /** Our own protocol: its user was removed, or has another role or secret now. */
+    USER_REVOKED,
     /** Nothing was received for too long. */
     IDLE,
     /** The other side does not read what it is sent. */

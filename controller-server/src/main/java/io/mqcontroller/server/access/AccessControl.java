@@ -1,9 +1,14 @@
 package io.mqcontroller.server.access;
 
+import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
+import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.server.access.Caller.Proof;
+import io.mqcontroller.server.access.FailedAuthentications.Protocol;
 import io.mqcontroller.server.access.Users.User;
+import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.port.RemoteAddress;
 import io.netty.channel.Channel;
@@ -12,10 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -31,6 +35,9 @@ public final class AccessControl {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
     private static final LogThrottle AUDIT_THROTTLE = new LogThrottle(1_000);
 
+    /** Under which the failures of peers are throttled: they share one secret, whatever id they name. */
+    private static final String MEMBERS = "(controllers)";
+
     private final CertificateRoles certificates;
     private final SortedSet<Integer> whitelist;
     private final Enforcement enforcement;
@@ -39,8 +46,8 @@ public final class AccessControl {
     private final AccessObserver observer;
     private final LongSupplier clockMs;
     private final Function<Channel, List<String>> namesInCertificate;
-    /** They last, and would be refused when they connect again. */
-    private final Set<Channel> unprovenMembers = ConcurrentHashMap.newKeySet();
+    private final FailedAuthentications failures = new FailedAuthentications();
+    private final ExcusedReplicas excused = new ExcusedReplicas();
 
     private volatile Users users;
 
@@ -79,30 +86,54 @@ public final class AccessControl {
                 () -> 0);
     }
 
-    /** Takes other users from now on. */
+    /** Takes other users from now on, which ends the sessions of those that are gone or changed. */
     public void use(Users changed) {
-        users = changed;
+        users = changed.keepingSessionsOf(users);
     }
 
-    /** Notes a connection of another controller that has not proved who it is, and is taken all the same. */
-    public void memberWithoutProof(String id, Channel channel) {
-        observer.onLackingRight(Right.MEMBER, enforcement.isInForce());
-        refusals.add(
-                "controller " + id + " at " + Caller.unknown(false, RemoteAddress.of(channel)),
-                "to speak as a controller",
-                "neither a certificate nor the secret of the controllers",
-                clockMs.getAsLong());
-        unprovenMembers.add(channel);
-        channel.closeFuture().addListener(closed -> unprovenMembers.remove(channel));
-    }
-
-    /** Looks from time to time whether refusing may begin. */
-    public void tick(boolean leads) {
-        long nowMs = clockMs.getAsLong();
-        if (!unprovenMembers.isEmpty()) {
-            enforcement.heardUnproven(nowMs);
+    /** Tells whether a caller that has just authenticated still counts: its user has neither been removed nor changed since. */
+    public BooleanSupplier sessionOf(Caller caller) {
+        if (caller.role().isEmpty() || caller.proof() == Proof.CERTIFICATE) {
+            return () -> true;
         }
-        enforcement.tick(leads, nowMs);
+        Optional<User> user = users.find(caller.name())
+                .filter(found -> found.role() == caller.role().get());
+        return () -> user.isPresent() && users.stillHas(caller.name(), user.get());
+    }
+
+    /** Tells from where the registered replicas are read, which the grace period excuses. */
+    public void watch(Supplier<ClusterMetadata> metadata) {
+        excused.watch(metadata);
+    }
+
+    /** Notes a peer that has not authenticated, whether or not it is rejected for that. */
+    public void memberWithoutProof(String id, Channel channel) {
+        Caller caller = Caller.unknown(false, RemoteAddress.of(channel));
+        String member = "controller " + ClientText.cut(id, FailedAuthentications.MAX_NAME_CHARS);
+        String lack = "neither a certificate nor the secret of the controllers";
+        observer.onLackingRight(Right.MEMBER, enforcement.isEnabled());
+        refusals.add(member + " at " + caller, "to speak as a controller", lack, clockMs.getAsLong());
+        if (enforcement.isEnabled()) {
+            failures.add(Protocol.PEER, caller, MEMBERS, member + " has " + lack, clockMs.getAsLong());
+        }
+    }
+
+    /** How long the check of a peer's proof has to wait, because of earlier failures; 0: not at all. */
+    public long throttleMsOfMember(Channel channel) {
+        return throttleMs(Caller.unknown(false, RemoteAddress.of(channel)), MEMBERS);
+    }
+
+    /** How long the check of this user's credentials has to wait, because of earlier failures; 0: not at all. */
+    public long throttleMs(Caller caller, String name) {
+        return failures.throttleMs(caller, name, clockMs.getAsLong());
+    }
+
+    /** Advances the grace period. Called about once a second. */
+    public void tick(boolean leads) {
+        enforcement.tick(leads, clockMs.getAsLong());
+        if (enforcement.isWaiting()) {
+            excused.refresh();
+        }
     }
 
     /** Those who lacked a right within this time, refused or not; the newest first. */
@@ -121,7 +152,7 @@ public final class AccessControl {
 
     /** Whether nobody is asked for anything, nor known. */
     public boolean isOpen() {
-        return users.isEmpty() && certificates.isEmpty() && !enforcement.isInForce() && !enforcement.isWaiting();
+        return users.isEmpty() && certificates.isEmpty() && !enforcement.isEnabled();
     }
 
     /** Whether there is somebody who can sign in with a name: brokers don't. */
@@ -150,49 +181,77 @@ public final class AccessControl {
     }
 
     /**
-     * The caller by a proof that he has the secret of a user.
+     * The caller by a proof that it has the secret of a user, after {@link #throttleMs}. A failure is logged and counted. The result
+     * does not tell whether the user exists.
      *
      * @param isMadeWith whether the proof was made with this secret
      */
     public Caller proved(Caller caller, String name, Predicate<String> isMadeWith, Proof by) {
+        return proved(caller, name, isMadeWith, by, by == Proof.SIGNATURE ? Protocol.REMOTING : Protocol.RPC);
+    }
+
+    /** The caller by a name and a password, as in {@link #proved}. */
+    public Caller signedIn(Caller caller, String name, String password) {
+        Predicate<String> matches =
+                secret -> SecretProof.isSame(ByteString.copyFromUtf8(password), ByteString.copyFromUtf8(secret));
+        return proved(caller, name, matches, Proof.SECRET, Protocol.HTTP);
+    }
+
+    private Caller proved(Caller caller, String name, Predicate<String> isMadeWith, Proof by, Protocol protocol) {
         Optional<User> user = users.find(name);
-        if (user.isEmpty()) {
-            return caller.because("no user " + name);
+        if (user.isPresent() && isMadeWith.test(user.get().secret())) {
+            return caller.as(user.get().role(), name, by);
         }
-        return isMadeWith.test(user.get().secret())
-                ? caller.as(user.get().role(), name, by)
-                : caller.because("not the secret of " + name);
+        Caller failed =
+                caller.because("not the secret of " + ClientText.cut(name, FailedAuthentications.MAX_NAME_CHARS));
+        // An unknown name stays out of the log: it may be a password in the wrong field.
+        failures.add(protocol, failed, name, user.isPresent() ? failed.name() : "unknown user", clockMs.getAsLong());
+        return failed;
+    }
+
+    /** Whether the grace period lets this request pass without credentials. */
+    public boolean isExcused(Caller caller, Right needed, Supplier<ReplicaClaim> claim) {
+        return enforcement.isWaiting() && excused.excuses(caller, needed, claim.get());
+    }
+
+    /** Why a request that speaks for no replica is rejected; empty if it is served. */
+    public Optional<String> refusal(Caller caller, Right needed, String request, Supplier<String> speaker) {
+        return refusal(caller, needed, request, speaker, () -> ReplicaClaim.NONE);
     }
 
     /**
-     * Why a request is refused; empty if it is served.
+     * Why a request is rejected; empty if it is served.
      *
-     * @param speaker for whom the request says that it speaks, such as a broker, or an empty text
+     * @param speaker for operators: who sends it, such as a broker; or an empty text
      */
-    public Optional<String> refusal(Caller caller, Right needed, String request, Supplier<String> speaker) {
+    public Optional<String> refusal(
+            Caller caller, Right needed, String request, Supplier<String> speaker, Supplier<ReplicaClaim> claim) {
         Optional<String> lack = lackOf(caller, needed);
         if (lack.isEmpty()) {
+            if (needed == Right.BROKER && enforcement.isWaiting()) {
+                excused.onAuthenticated(claim.get());
+            }
             return lack;
         }
-        boolean refused = enforcement.isInForce();
+        boolean refused = enforcement.isEnabled() && !isExcused(caller, needed, claim);
         observer.onLackingRight(needed, refused);
         String who = speaker.get();
         refusals.add(who.isEmpty() ? caller.toString() : who, request, lack.get(), clockMs.getAsLong());
-        if (refused) {
-            if (needed == Right.OPERATE && AUDIT_THROTTLE.admits()) {
-                AUDIT.warn(
-                        "event=audit kind=REFUSED by=\"{}\" what=\"{}\" lacks=\"{}\" skipped={}",
-                        caller,
-                        request,
-                        lack.get(),
-                        AUDIT_THROTTLE.takeSkipped());
+        if (!refused) {
+            if (needed == Right.BROKER) {
+                enforcement.heardUnproven(clockMs.getAsLong());
             }
-            return Optional.of(request + " needs the role " + needed.holders() + ": " + lack.get());
+            return Optional.empty();
         }
-        if (needed == Right.BROKER) {
-            enforcement.heardUnproven(clockMs.getAsLong());
+        if (needed == Right.OPERATE && AUDIT_THROTTLE.admits()) {
+            AUDIT.warn(
+                    "event=audit kind=REFUSED by=\"{}\" what=\"{}\" lacks=\"{}\" skipped={}",
+                    caller,
+                    request,
+                    lack.get(),
+                    AUDIT_THROTTLE.takeSkipped());
         }
-        return Optional.empty();
+        return Optional.of(request + " needs the role " + needed.holders() + ": " + lack.get());
     }
 
     private static Optional<String> lackOf(Caller caller, Right needed) {

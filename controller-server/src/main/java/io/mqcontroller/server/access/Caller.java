@@ -74,6 +74,13 @@ public record Caller(
         return role.isPresent() && role.get() == UserRole.BROKER;
     }
 
+    /** The host of the TCP connection. A PROXY header does not change it, because any client can send one. */
+    public String host() {
+        int begin = Math.max(remote.lastIndexOf('/'), remote.lastIndexOf(' ')) + 1;
+        int port = remote.lastIndexOf(':');
+        return port < begin ? remote.substring(begin) : remote.substring(begin, port);
+    }
+
     /** For logs and the history: the address alone for somebody unknown. */
     @Override
     public String toString() {

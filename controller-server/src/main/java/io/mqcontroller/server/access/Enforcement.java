@@ -3,65 +3,68 @@ package io.mqcontroller.server.access;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
 
 /**
- * Decides from when on requests without a right are refused. A heartbeat that is refused is a dead broker, so that begins only
- * when no broker that is heard would be refused: at a controller that begins to lead anew, since only then it hears them all.
- * What has begun stays, also after a restart. Pure; any thread.
+ * Tracks the grace period of {@code authenticationEnabled=true}, in which registered replicas are served without credentials, because
+ * a rejected heartbeat is a dead broker. It ends at its deadline, when the leader has served no such replica for a while, or when
+ * another controller reports its end. Only the leader can tell that it is quiet, because agents speak to the leader alone. It never
+ * begins again. Pure; any thread.
  */
 public final class Enforcement {
-    /** Brokers are heard each second, and ask for the controllers every five. */
+    /** Brokers send a heartbeat each second, and ask for the controllers every five. */
     static final long QUIET_MS = 15_000;
 
+    /** From the start of the controller, whatever clients send. */
+    static final long MAX_GRACE_MS = 30 * 60_000;
+
     private final Demand demand;
-    private boolean proven;
+    private final long deadlineMs;
     private boolean leading;
     private long quietSinceMs;
-    private boolean inForce;
+    private volatile boolean inForce;
 
-    /** @param proven whether this controller has led before without hearing a broker that would be refused */
-    public Enforcement(Demand demand, boolean proven, long nowMs) {
+    /** @param graceEnded whether it had ended before this start */
+    public Enforcement(Demand demand, boolean graceEnded, long nowMs) {
         this.demand = demand;
-        this.proven = proven && demand != Demand.FALSE;
-        quietSinceMs = nowMs;
-        inForce = demand == Demand.FORCE || this.proven;
+        deadlineMs = nowMs + MAX_GRACE_MS;
+        inForce = demand == Demand.FORCE || demand == Demand.TRUE && graceEnded;
     }
 
     public Demand demand() {
         return demand;
     }
 
-    /** Whether requests without a right are refused. */
-    public synchronized boolean isInForce() {
+    /** Whether unauthorized requests are rejected, except for those that the grace period excuses. */
+    public boolean isEnabled() {
+        return demand != Demand.FALSE;
+    }
+
+    /** Whether unauthorized requests are rejected without exception. */
+    public boolean isInForce() {
         return inForce;
     }
 
-    /** Whether it may be remembered for the next start. */
-    public synchronized boolean isProven() {
-        return proven;
-    }
-
-    /** Whether it is wanted, and waits for brokers that would be refused. */
-    public synchronized boolean isWaiting() {
+    /** Whether the grace period is running. */
+    public boolean isWaiting() {
         return demand == Demand.TRUE && !inForce;
     }
 
-    /** Notes a broker that has no right to speak, and was served all the same. */
+    /** Ends the grace period, if there is one. */
+    public void endGrace() {
+        inForce = isEnabled();
+    }
+
+    /** Notes a replica that was served without credentials. */
     synchronized void heardUnproven(long nowMs) {
         quietSinceMs = nowMs;
     }
 
-    /** Looks at it again, from time to time. */
+    /** Checks whether the grace period is over. Called about once a second. */
     public synchronized void tick(boolean leads, long nowMs) {
-        if (demand != Demand.TRUE || proven) {
-            return;
-        }
         if (leads && !leading) {
             quietSinceMs = nowMs;
-            inForce = false;
         }
         leading = leads;
-        if (nowMs - quietSinceMs >= QUIET_MS) {
-            inForce = true;
-            proven = leading;
+        if (nowMs - deadlineMs >= 0 || leads && nowMs - quietSinceMs >= QUIET_MS) {
+            endGrace();
         }
     }
 }

@@ -53,6 +53,19 @@ public record Users(Map<String, User> byName) {
         return Optional.ofNullable(byName.get(name));
     }
 
+    /** These users, with the objects of {@code before} for those that are unchanged: a session lasts as long as its user's object. */
+    Users keepingSessionsOf(Users before) {
+        Map<String, User> users = new TreeMap<>(byName);
+        users.replaceAll((name, user) -> before.find(name).filter(user::equals).orElse(user));
+        return new Users(users);
+    }
+
+    /** By identity, so that a user that is removed and added again does not get its old sessions back. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean stillHas(String name, User user) {
+        return byName.get(name) == user;
+    }
+
     boolean isEmpty() {
         return byName.isEmpty();
     }

@@ -5,6 +5,7 @@ import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
+import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
@@ -13,12 +14,15 @@ import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.messages.AgentAnswers;
 import io.mqcontroller.server.messages.AgentRequests;
 import io.mqcontroller.server.messages.Replies;
+import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.FrameHandler;
 import io.mqcontroller.server.port.ServedConnection;
 import io.mqcontroller.wire.CloseReason;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +33,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
 
     /** Operators ask for all groups or events at once, which may take megabytes, and wait for each answer. */
     private static final int OPERATOR_WEIGHT = 32;
+
+    private static final int MAX_VERSION_CHARS = 64;
 
     private final ConnectionId id;
     private final AgentRouter router;
@@ -42,7 +48,11 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     private ByteString challenge = ByteString.EMPTY;
     private Caller caller;
 
+    private BooleanSupplier session = () -> true;
+    private LeaderHint leaderAtHello = LeaderHint.getDefaultInstance();
     private boolean ofAgent;
+    /** The client has authenticated, or does not have to: it is told the leader, and gets pushes. */
+    private boolean admitted;
 
     /** @param caller who has connected, as far as that tells */
     AgentConnection(
@@ -61,16 +71,22 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     }
 
     @Override
+    public long throttleMs(ClientFrame frame) {
+        return requests != null && frame.hasProof()
+                ? router.access().throttleMs(caller, frame.getProof().getName())
+                : 0;
+    }
+
+    @Override
     public boolean serve(ClientFrame frame) {
         if (requests != null) {
             serveRequest(frame);
-            return true;
+        } else if (frame.hasHello()) {
+            greet(frame);
+        } else {
+            connection.cut(CloseReason.NO_HELLO, "it begins with " + frame.getKindCase());
         }
-        if (frame.hasHello()) {
-            return greet(frame);
-        }
-        connection.cut(CloseReason.NO_HELLO, "it begins with " + frame.getKindCase());
-        return false;
+        return admitted;
     }
 
     @Override
@@ -100,34 +116,74 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
 
     /** Sends the group as it is now. Any thread. */
     void push(RoleView view) {
-        connection.send(() ->
-                write(ServerFrame.newBuilder().setChanged(AgentAnswers.of(view)).build()));
+        push(() -> ServerFrame.newBuilder().setChanged(AgentAnswers.of(view)));
     }
 
     /** Tells an agent which controller leads now; tools don't need it. Any thread. */
     void pushLeader(NodeId leader) {
         if (ofAgent) {
-            connection.send(() -> write(
-                    ServerFrame.newBuilder().setLeader(router.hint(leader)).build()));
+            push(() -> ServerFrame.newBuilder().setLeader(router.hint(leader)));
         }
     }
 
-    private boolean greet(ClientFrame frame) {
+    private void push(Supplier<ServerFrame.Builder> frame) {
+        connection.send(() -> {
+            if (isRevoked()) {
+                closeAsRevoked();
+            } else {
+                write(frame.get().build());
+            }
+        });
+    }
+
+    private boolean isRevoked() {
+        return !session.getAsBoolean() && router.access().enforcement().isEnabled();
+    }
+
+    private void closeAsRevoked() {
+        connection.cut(CloseReason.USER_REVOKED, "its user was removed or changed");
+    }
+
+    private void greet(ClientFrame frame) {
+        boolean known =
+                !router.access().enforcement().isEnabled() || caller.role().isPresent();
+        ofAgent = frame.getHello().getKind() == NodeKind.AGENT;
         challenge = SecretProof.random();
         ServerFrame.Builder answer = router.hello(frame.getHello(), challenge);
         StatusCode code = answer.getStatus().getCode();
         observer.onRequest(ClientFrame.KindCase.HELLO, code, 0);
-        write(addressed(frame, answer));
+        // Agents decide by this answer whether they stay with this controller, before their proof is answered.
+        if (known || ofAgent) {
+            leaderAtHello = router.leader();
+            answer.setLeader(leaderAtHello);
+        }
+        if (!known) {
+            answer.getHelloBuilder().clearSoftwareVersion();
+        }
+        write(answer.setRequestId(frame.getRequestId()).build());
         if (code != StatusCode.OK) {
             connection.cut(CloseReason.REFUSED_HELLO, answer.getStatus().getMessage());
-            return false;
+            return;
         }
-        hello = frame.getHello();
+        hello = ClientHello.newBuilder()
+                .setKind(frame.getHello().getKind())
+                .setSoftwareVersion(ClientText.cut(frame.getHello().getSoftwareVersion(), MAX_VERSION_CHARS))
+                .build();
         requests = router.requestsOf(id, hello, caller);
-        ofAgent = frame.getHello().getKind() == NodeKind.AGENT;
+        if (known) {
+            admit();
+        }
+    }
+
+    private void admit() {
+        admitted = true;
         router.connected(hello, caller);
         connections.add(id, this);
-        return true;
+        LeaderHint leader = router.leader();
+        if (ofAgent && !leader.getNodeId().isEmpty() && !leader.equals(leaderAtHello)) {
+            // The push of this change has missed the connection.
+            push(() -> ServerFrame.newBuilder().setLeader(leader));
+        }
     }
 
     private void serveRequest(ClientFrame frame) {
@@ -137,13 +193,23 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         // As in RocketMQ's protocol, a broker's certificate decides. Its secret may be one that only its group knows.
         if (frame.hasProof() && !(ofAgent && caller.isCertifiedBroker())) {
             caller = router.proved(caller, frame.getProof(), challenge);
+            session = router.access().sessionOf(caller);
             requests = router.requestsOf(id, hello, caller);
         }
-        router.serve(
+        if (!session.getAsBoolean()) {
+            caller = caller.because("the user of this connection was removed or changed");
+            requests = router.requestsOf(id, hello, caller);
+        }
+        boolean permitted = router.serve(
                 frame,
                 requests,
                 caller,
                 maker -> connection.answer(weight, () -> complete(frame, maker, startedNanos)));
+        if (isRevoked()) {
+            closeAsRevoked();
+        } else if (!admitted && permitted && (frame.hasProof() || ClientRights.of(frame) != Right.NONE)) {
+            admit();
+        }
     }
 
     private void complete(ClientFrame frame, Supplier<ServerFrame.Builder> maker, long startedNanos) {
@@ -167,9 +233,13 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     }
 
     private ServerFrame addressed(ClientFrame request, ServerFrame.Builder answer) {
-        return answer.setRequestId(request.getRequestId())
-                .setLeader(router.leader())
-                .build();
+        // A request that needs no permission is answered to anybody, and so is a rejection.
+        boolean permitted =
+                answer.getStatus().getCode() != StatusCode.NO_PERMISSION && ClientRights.of(request) != Right.NONE;
+        if (admitted || permitted) {
+            answer.setLeader(router.leader());
+        }
+        return answer.setRequestId(request.getRequestId()).build();
     }
 
     private void write(ServerFrame frame) {

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.OperatorActions;
+import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.proto.controller.ApplyBrokerIdReply;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
@@ -33,6 +34,7 @@ import io.mqcontroller.server.messages.AgentRequests;
 import io.mqcontroller.server.messages.Replies;
 import io.mqcontroller.server.operators.OperatorRequests;
 import io.mqcontroller.server.port.BadRequestException;
+import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.port.PortTls;
@@ -88,6 +90,10 @@ final class AgentRouter {
 
     AgentRequests requestsOf(ConnectionId connection, ClientHello hello, Caller caller) {
         return new AgentRequests(connection, hello.getKind() == NodeKind.TOOL, caller.toString(), maxSlaves);
+    }
+
+    AccessControl access() {
+        return access;
     }
 
     /** Who asks from now on, by his answer to the challenge of this connection's hello. */
@@ -163,13 +169,16 @@ final class AgentRouter {
                 .build();
     }
 
-    /** @param answer is called once, on any thread, with what makes the answer */
-    void serve(
+    /**
+     * @param answer is called once, on any thread, with what makes the answer
+     * @return whether the request was permitted
+     */
+    boolean serve(
             ClientFrame frame, AgentRequests requests, Caller caller, Consumer<Supplier<ServerFrame.Builder>> answer) {
         Optional<String> refusal = access.isOpen() ? Optional.empty() : refusal(frame, caller);
         if (refusal.isPresent()) {
             answer.accept(() -> Replies.failed(StatusCode.NO_PERMISSION, refusal.get()));
-            return;
+            return false;
         }
         try {
             dispatch(frame, requests, answer);
@@ -178,6 +187,7 @@ final class AgentRouter {
         } catch (RuntimeException e) {
             answer.accept(() -> failed(frame.getKindCase(), e));
         }
+        return true;
     }
 
     private Optional<String> refusal(ClientFrame frame, Caller caller) {
@@ -191,13 +201,14 @@ final class AgentRouter {
                 ClientRights.callerOf(frame, caller),
                 ClientRights.of(frame),
                 request.toLowerCase(Locale.ROOT).replace('_', ' '),
-                () -> speaker(frame, caller));
+                () -> speaker(frame, caller),
+                () -> ClientRights.claimOf(frame));
     }
 
     /** The broker for which an agent speaks, and where it comes from. */
     private static String speaker(ClientFrame frame, Caller caller) {
         String broker = frame.hasHeartbeat() ? frame.getHeartbeat().getGroup().getBrokerName() : "";
-        return broker.isEmpty() ? "" : "broker " + broker.replaceAll("\\p{Cntrl}", "?") + " at " + caller;
+        return broker.isEmpty() ? "" : "broker " + ClientText.cut(broker, Limits.MAX_TEXT_LENGTH / 2) + " at " + caller;
     }
 
     private void dispatch(ClientFrame frame, AgentRequests requests, Consumer<Supplier<ServerFrame.Builder>> answer)

@@ -4,6 +4,7 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.ReplicaClaim;
 import io.mqcontroller.server.access.Right;
 import java.util.Optional;
 
@@ -39,6 +40,33 @@ final class ClientRights {
             case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR ->
                 Optional.empty();
         };
+    }
+
+    /** The replica for which a request speaks. A request for a new broker id speaks for none. */
+    static ReplicaClaim claimOf(ClientFrame frame) {
+        return switch (frame.getKindCase()) {
+            case APPLY_BROKER_ID -> claim(frame, frame.getApplyBrokerId().getBrokerId(), "");
+            case REGISTER ->
+                claim(
+                        frame,
+                        frame.getRegister().getBrokerId(),
+                        frame.getRegister().getAddress());
+            case HEARTBEAT ->
+                claim(
+                        frame,
+                        frame.getHeartbeat().getBrokerId(),
+                        frame.getHeartbeat().getAddress());
+            case ALTER_SYNC_STATE_SET ->
+                claim(frame, frame.getAlterSyncStateSet().getBrokerId(), "");
+            case BROKER_ENDED -> claim(frame, frame.getBrokerEnded().getBrokerId(), "");
+            case ELECT_MASTER -> claim(frame, frame.getElectMaster().getBrokerId(), "");
+            default -> ReplicaClaim.NONE;
+        };
+    }
+
+    private static ReplicaClaim claim(ClientFrame frame, long brokerId, String address) {
+        GroupName group = groupOf(frame).orElseThrow();
+        return new ReplicaClaim(group.getCluster(), group.getBrokerName(), brokerId, address);
     }
 
     /** The caller as far as this request is concerned: a broker's certificate may be for another group. */

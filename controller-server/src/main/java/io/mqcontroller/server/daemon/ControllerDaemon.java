@@ -211,6 +211,7 @@ final class ControllerDaemon implements AutoCloseable {
         NodeInspector inspector = new DaemonInspector(
                 ready, drained, config.store(), loop, live, diagnostics(), problems, leader, agents, blockingCalls);
         rpc = Optional.of(openRpcPort(loop, membership, transport, members, inspector, actions, security));
+        security.access().watch(() -> loop.view().metadata());
         security.watch(loops, status, loop::brokersWait);
         http = HttpPort.open(
                 config,

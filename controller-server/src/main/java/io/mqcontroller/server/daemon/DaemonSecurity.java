@@ -12,11 +12,13 @@ import io.mqcontroller.server.access.AccessObserver;
 import io.mqcontroller.server.access.Enforcement;
 import io.mqcontroller.server.access.Users;
 import io.mqcontroller.server.http.HealthCheck;
+import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.remoting.BrokerAccess;
 import io.mqcontroller.server.remoting.BrokerRoutes;
 import io.mqcontroller.server.tls.ControllerTls;
 import io.mqcontroller.wire.client.Login;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,11 +43,13 @@ final class DaemonSecurity {
     private final BrokerRoutes routes = new BrokerRoutes();
     private final ControllerConfig config;
     private final Path marker;
+    private final LogThrottle markLog = new LogThrottle(60_000);
     private final Executor mayBlock;
     private Users users;
     private volatile Optional<String> problemWithUsers = Optional.empty();
     private boolean waiting;
-    private boolean marked;
+    /** Whether the marker file exists. */
+    private volatile boolean marked;
 
     /** @throws IOException if a file that the settings name can't be used; the message names it */
     DaemonSecurity(Loaded loaded, Executor mayBlock, AccessObserver observer) throws IOException {
@@ -99,7 +103,7 @@ final class DaemonSecurity {
     }
 
     /**
-     * Looks each second whether requests without a right may be refused from now on, and whether many wait for a handshake.
+     * Checks each second whether the grace period has ended, and whether many wait for a handshake.
      *
      * @param brokersWait is told when that changes
      */
@@ -142,8 +146,8 @@ final class DaemonSecurity {
                         "authentication",
                         () -> access.enforcement().isWaiting()
                                 ? Optional.of(
-                                        "authenticationEnabled=true is not in force: somebody would be shut out, see"
-                                                + " \"mqctl security\"")
+                                        "authenticationEnabled=true is in its grace period: registered replicas are served without"
+                                                + " credentials, see \"mqctl security\"")
                                 : Optional.empty(),
                         false));
     }
@@ -181,23 +185,30 @@ final class DaemonSecurity {
             LOG.info("event=authentication_in_force");
         }
         waiting = waitsNow;
-        if (access.enforcement().isProven() != marked) {
-            marked = access.enforcement().isProven();
+        if (access.enforcement().isInForce() != marked) {
             onBlockingThread(this::mark);
         }
     }
 
-    /** Remembers for the next start that all brokers prove themselves, or forgets it. */
+    /** Remembers for the next start that the grace period has ended; {@code authenticationEnabled=false} forgets it. */
     private void mark() {
+        boolean inForce = access.enforcement().isInForce();
         try {
-            if (access.enforcement().isProven()) {
+            if (inForce) {
                 Files.writeString(
-                        marker, "All brokers proved who they are, so authentication is in force from the start.\n");
+                        marker, "The grace period has ended, so authentication is enforced from the start.\n");
             } else {
                 Files.deleteIfExists(marker);
             }
+            // Only the name of the file counts.
+            try (FileChannel directory = FileChannel.open(config.store())) {
+                directory.force(true);
+            }
+            marked = inForce;
         } catch (IOException e) {
-            LOG.warn("event=authentication_not_marked file={} cause=\"{}\"", marker, e.toString());
+            if (markLog.admits()) {
+                LOG.warn("event=authentication_not_marked file={} cause=\"{}\"", marker, e.toString());
+            }
         }
     }
 

@@ -46,7 +46,7 @@ final class HttpAccess implements HttpGuard {
         if (config.tls() == TlsSettings.Mode.ENFORCING && !request.caller().encrypted()) {
             return Optional.of(toHttps(request));
         }
-        if (!access.enforcement().isInForce()
+        if (!access.enforcement().isEnabled()
                 || config.free().contains(request.path())
                 || DocPages.isPublic(request.path())) {
             return Optional.empty();

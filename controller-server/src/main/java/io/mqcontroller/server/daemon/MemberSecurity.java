@@ -54,14 +54,31 @@ final class MemberSecurity implements PeerSecurity {
 
     @Override
     public boolean demandsProof() {
+        return access.enforcement().isEnabled();
+    }
+
+    @Override
+    public long throttleMs(Channel channel) {
+        return access.throttleMsOfMember(channel);
+    }
+
+    @Override
+    public boolean hasGraceEnded() {
         return access.enforcement().isInForce();
+    }
+
+    @Override
+    public void onGraceEndedByPeer() {
+        access.enforcement().endGrace();
     }
 
     @Override
     public void onAccepted(Channel channel, NodeId peer, boolean proved) {
         Caller caller = access.callerAt(channel);
-        access.plain().came(caller, "controller " + peer);
-        channel.closeFuture().addListener(closed -> access.plain().gone(caller));
+        if (proved || !demandsProof()) {
+            access.plain().came(caller, "controller " + peer);
+            channel.closeFuture().addListener(closed -> access.plain().gone(caller));
+        }
         if (!proved) {
             access.memberWithoutProof(peer.value(), channel);
         }

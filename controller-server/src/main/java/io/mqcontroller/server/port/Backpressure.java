@@ -11,7 +11,9 @@ final class Backpressure {
         /** Too many requests wait for their answer. */
         TOO_MANY_IN_FLIGHT,
         /** The controller refused a request because it has too much to do. */
-        OVERLOAD
+        OVERLOAD,
+        /** The next request has to wait because of failed authentications. */
+        THROTTLED
     }
 
     private final Channel channel;

@@ -11,7 +11,12 @@ public interface FrameHandler<F> {
      */
     void onOpened(ServedConnection<F> connection);
 
-    /** @return whether the frame was a valid request; the first one makes the connection trusted */
+    /** How long the frame, and all behind it, must wait; it is then read and asked about again. 0: it is served now. */
+    default long throttleMs(F frame) {
+        return 0;
+    }
+
+    /** @return whether the frame was a valid and permitted request; the first one makes the connection trusted */
     boolean serve(F frame);
 
     /** Why a connection is closed that sends no valid request in time. */

@@ -14,13 +14,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** Listens on the controller's port, and limits the number of connections. The event loops belong to the caller. */
+/** Listens on the controller's port, and limits the number and the memory of connections. The event loops belong to the caller. */
 public final class RpcServer implements AutoCloseable {
     private static final int BACKLOG = 1024;
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
     private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     private final ChannelGroup connections = new DefaultChannelGroup("connections", GlobalEventExecutor.INSTANCE, true);
+    private final ConnectionBudget budget = new ConnectionBudget();
     private final Channel listener;
 
     private RpcServer(
@@ -43,6 +44,7 @@ public final class RpcServer implements AutoCloseable {
                     protected void initChannel(Channel channel) {
                         boolean onlyPeers = connections.size() >= settings.maxConnections();
                         connections.add(channel);
+                        budget.chargeUntilAdmitted(channel);
                         channel.pipeline().addLast(new PortUnification(protocols, settings, observer, onlyPeers));
                     }
                 })

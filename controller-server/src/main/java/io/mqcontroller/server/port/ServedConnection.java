@@ -1,5 +1,6 @@
 package io.mqcontroller.server.port;
 
+import io.mqcontroller.proto.frame.Admitted;
 import io.mqcontroller.server.port.Backpressure.Obstacle;
 import io.mqcontroller.wire.CloseReason;
 import io.mqcontroller.wire.MalformedFrameException;
@@ -21,7 +22,7 @@ import java.util.function.Function;
  * Serves one accepted connection, whatever protocol it speaks: a {@link FrameParser} cuts the received bytes into frames, a
  * {@link FrameHandler} serves them, and this class writes the answers, limits what the other side can take, and closes.
  *
- * <p>A connection is <em>trusted</em> once it has sent a valid request. Without one in time it is closed.
+ * <p>A connection is <em>trusted</em> once it has sent a valid and permitted request. Without one in time it is closed.
  *
  * <p>Its event loop owns it. Answers may come from any thread: they wait in {@link #outgoing} for one task, which writes all of
  * them and flushes once. While {@link ConnectionSettings#maxInFlight} requests wait for their answer nothing is read, which
@@ -29,6 +30,8 @@ import java.util.function.Function;
  * reads nothing would fill the heap.
  */
 public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
+    private static final int MAX_DETAIL_CHARS = 400;
+
     private final FrameParser<F> parser;
     private final FrameHandler<F> handler;
     private final ConnectionSettings settings;
@@ -129,9 +132,13 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
 
     /** Reads nothing for a while, because the controller has too much to do. Event loop only. */
     public void pauseForOverload(long pauseMs) {
+        pauseFor(Obstacle.OVERLOAD, pauseMs);
+    }
+
+    private void pauseFor(Obstacle obstacle, long pauseMs) {
         if (!ended) {
-            pause(Obstacle.OVERLOAD);
-            context.executor().schedule(() -> resume(Obstacle.OVERLOAD), pauseMs, TimeUnit.MILLISECONDS);
+            pause(obstacle);
+            context.executor().schedule(() -> resume(obstacle), pauseMs, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -140,7 +147,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
         if (!ended) {
             end();
             observer.onConnectionCut(reason);
-            log.cut(context.channel(), reason, detail);
+            log.cut(context.channel(), reason, ClientText.cut(detail, MAX_DETAIL_CHARS));
             flushIfDue();
             context.close();
         }
@@ -233,13 +240,21 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
 
     /** @return false while bytes of the next frame are missing */
     private boolean readFrame() throws MalformedFrameException {
+        int begin = input.readerIndex();
         F frame = parser.read(input, trusted);
         if (frame == null) {
+            return false;
+        }
+        long throttleMs = handler.throttleMs(frame);
+        if (throttleMs > 0) {
+            input.readerIndex(begin);
+            pauseFor(Obstacle.THROTTLED, throttleMs);
             return false;
         }
         if (handler.serve(frame) && !trusted) {
             trusted = true;
             cancel(firstRequestDeadline);
+            Admitted.fire(context.channel());
         }
         return true;
     }

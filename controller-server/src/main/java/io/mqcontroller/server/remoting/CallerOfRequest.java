@@ -3,6 +3,7 @@ package io.mqcontroller.server.remoting;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Caller.Proof;
+import io.mqcontroller.server.access.ReplicaClaim;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.wire.remoting.Field;
 import io.mqcontroller.wire.remoting.IncomingFrame;
@@ -15,10 +16,52 @@ final class CallerOfRequest {
 
     private final AccessControl access;
     private final Caller ofConnection;
+    /** The user whose signature was right last on this connection: failures of other clients do not slow it down. */
+    private String verifiedUser;
 
     CallerOfRequest(AccessControl access, Caller ofConnection) {
         this.access = access;
         this.ofConnection = ofConnection;
+    }
+
+    /** How long the check of this request's signature has to wait; 0: not at all. */
+    long throttleMs(IncomingFrame frame) {
+        if (!access.enforcement().isEnabled() || ofConnection.role().isPresent() || !frame.has(Field.ACCESS_KEY)) {
+            return 0;
+        }
+        String user = textOf(frame, Field.ACCESS_KEY);
+        long throttleMs =
+                user.equals(verifiedUser) || access.isFree(frame.code()) ? 0 : access.throttleMs(ofConnection, user);
+        return throttleMs == 0 || access.isExcused(ofConnection, RequestRights.of(frame), () -> claimOf(frame))
+                ? 0
+                : throttleMs;
+    }
+
+    /** The replica for which a request speaks. A request for a new broker id speaks for none. */
+    static ReplicaClaim claimOf(IncomingFrame frame) {
+        Field id =
+                switch (frame.code()) {
+                    case RequestCode.ALTER_SYNC_STATE_SET -> Field.MASTER_BROKER_ID;
+                    case RequestCode.APPLY_BROKER_ID -> Field.APPLIED_BROKER_ID;
+                    default -> Field.BROKER_ID;
+                };
+        if (frame.code() == RequestCode.GET_NEXT_BROKER_ID || !frame.has(id) || frame.isUnreadable(id)) {
+            return ReplicaClaim.NONE;
+        }
+        return new ReplicaClaim(
+                textOf(frame, Field.CLUSTER_NAME),
+                textOf(frame, Field.BROKER_NAME),
+                frame.number(id),
+                addressOf(frame));
+    }
+
+    /** Where the broker says that it listens; empty for a request that has no such field. */
+    static String addressOf(IncomingFrame frame) {
+        return switch (frame.code()) {
+            case RequestCode.REGISTER_BROKER -> textOf(frame, Field.BROKER_ADDRESS);
+            case RequestCode.BROKER_HEARTBEAT -> textOf(frame, Field.BROKER_ADDR);
+            default -> "";
+        };
     }
 
     Caller of(IncomingFrame frame, Right needed) {
@@ -34,9 +77,10 @@ final class CallerOfRequest {
         }
         Caller signed = access.proved(
                 ofConnection,
-                frame.text(Field.ACCESS_KEY),
+                textOf(frame, Field.ACCESS_KEY),
                 secret -> RequestSignature.isRight(frame, secret),
                 Proof.SIGNATURE);
+        verifiedUser = signed.role().isPresent() ? signed.name() : null;
         return needed == Right.OPERATE && signed.role().isPresent() && isOld(frame)
                 ? ofConnection.because("the request was signed more than five minutes ago, or the clocks differ")
                 : signed;

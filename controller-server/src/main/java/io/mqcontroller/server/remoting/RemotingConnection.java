@@ -1,10 +1,12 @@
 package io.mqcontroller.server.remoting;
 
 import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Right;
+import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.FrameHandler;
 import io.mqcontroller.server.port.ServedConnection;
 import io.mqcontroller.wire.CloseReason;
@@ -74,18 +76,23 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         if (frame.isResponse()) {
             return false;
         }
-        noteRoute(frame);
-        return router.serve(frame, this);
+        boolean valid = router.serve(frame, this);
+        if (valid) {
+            noteRoute(CallerOfRequest.addressOf(frame));
+        }
+        return valid;
     }
 
-    /** A broker repeats its address all the time, as the same object. */
-    @SuppressWarnings("ReferenceEquality")
-    private void noteRoute(IncomingFrame frame) {
-        Field field = frame.code() == RequestCode.REGISTER_BROKER ? Field.BROKER_ADDRESS : Field.BROKER_ADDR;
-        if (frame.has(field) && !frame.isUnreadable(field) && frame.text(field) != brokerAddress) {
-            brokerAddress = frame.text(field);
-            routes.came(brokerAddress, ofConnection.encrypted());
-            access.plain().came(ofConnection, "broker at " + printable(brokerAddress));
+    @Override
+    public long throttleMs(IncomingFrame frame) {
+        return callers.throttleMs(frame);
+    }
+
+    private void noteRoute(String address) {
+        if (!address.isEmpty() && !address.equals(brokerAddress)) {
+            brokerAddress = address;
+            routes.came(address, ofConnection.encrypted());
+            access.plain().came(ofConnection, "broker at " + printable(address));
         }
     }
 
@@ -97,7 +104,8 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
         }
         Right needed = RequestRights.of(frame);
         caller = callers.of(frame, needed);
-        return access.refusal(caller, needed, "request " + frame.code(), () -> speaker(frame));
+        return access.refusal(
+                caller, needed, "request " + frame.code(), () -> speaker(frame), () -> CallerOfRequest.claimOf(frame));
     }
 
     /** The broker that a request names, and where it comes from. */
@@ -108,7 +116,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
     }
 
     private static String printable(String name) {
-        return name.replaceAll("\\p{Cntrl}", "?");
+        return ClientText.cut(name, Limits.MAX_TEXT_LENGTH / 2);
     }
 
     @Override

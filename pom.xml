@@ -56,6 +56,8 @@
     <seeds/>
     <seed/>
     <firstSeed/>
+    <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
 
     <errorprone.version>2.42.0</errorprone.version>
     <!-- Error Prone's findings are errors. Switched off are checks that
@@ -140,6 +142,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>2</forkCount>
+            <argLine>${test.jvm}</argLine>
             <systemPropertyVariables>
               <!-- Fuzzing alone needs Jazzer's instruments, which all other tests would get too: -Djazzer.hooks=true. -->
               <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>

@@ -72,6 +72,7 @@ final class Lifecycle {
         }
         simulation.note(broker.name, "gets another store");
         replacement.accept(broker.log());
+        simulation.invariants().onStoreReplaced(broker);
         broker.start();
     }
 

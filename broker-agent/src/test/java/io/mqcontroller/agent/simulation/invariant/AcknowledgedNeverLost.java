@@ -100,6 +100,11 @@ public final class AcknowledgedNeverLost implements Invariant {
     }
 
     @Override
+    public void onStoreReplaced(Broker broker) {
+        of(broker.group()).forEach(a -> a.holders.remove(broker.brokerId()));
+    }
+
+    @Override
     public void onCut(Broker broker, int sizeBefore) {
         for (Acknowledged a : of(broker.group())) {
             boolean had = a.holders.contains(broker.brokerId()) && a.offset < sizeBefore;

@@ -49,6 +49,9 @@ public interface Invariant {
     /** The broker's machine has lost the end of the log, which had this size before. */
     default void onLogLost(Broker broker, int sizeBefore) {}
 
+    /** An operator has given the broker another store while it was out of the set. */
+    default void onStoreReplaced(Broker broker) {}
+
     /** The master has deleted its topic with the queue. */
     default void onTopicDeleted(Broker broker) {}
 

@@ -112,6 +112,10 @@ public final class Invariants {
         each(rule -> rule.onLogLost(broker, sizeBefore));
     }
 
+    public void onStoreReplaced(Broker broker) {
+        each(rule -> rule.onStoreReplaced(broker));
+    }
+
     public void onTopicDeleted(Broker broker) {
         each(rule -> rule.onTopicDeleted(broker));
     }

@@ -139,10 +139,18 @@ public final class SavedRanges {
 
     /** Removes what is older than the store keeps messages. */
     public void removeExpired(Instant now) {
-        Instant oldest =
-                now.minus(Duration.ofHours(store.getMessageStoreConfig().getFileReservedTime()));
-        removeAll(directory -> !directory.toString().endsWith(INCOMPLETE)
-                && Instant.ofEpochMilli(directory.toFile().lastModified()).isBefore(oldest));
+        removeAll(directory -> !directory.toString().endsWith(INCOMPLETE) && hasExpired(directory, now));
+    }
+
+    /** Whether the whole commit log is older than the store keeps messages. */
+    public boolean hasLogExpired(Instant now) {
+        MappedFile last = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
+        return last == null || hasExpired(Path.of(last.getFileName()), now);
+    }
+
+    private boolean hasExpired(Path path, Instant now) {
+        Duration kept = Duration.ofHours(store.getMessageStoreConfig().getFileReservedTime());
+        return Instant.ofEpochMilli(path.toFile().lastModified()).isBefore(now.minus(kept));
     }
 
     private void removeAll(Predicate<Path> which) {

@@ -59,6 +59,7 @@ public final class SlaveLogPreparation {
     private Optional<ByteRange> savedTail = Optional.empty();
 
     private String master;
+    private boolean alignedBefore;
     private FutureTask<Optional<Plan>> planning;
 
     /** @param masters the log of the replica with this address */
@@ -102,6 +103,7 @@ public final class SlaveLogPreparation {
                 return false;
             }
             carryOut(plan.get());
+            alignedBefore = true;
             problem = "";
             complaint = "";
             return true;
@@ -162,7 +164,8 @@ public final class SlaveLogPreparation {
      */
     private void carryOut(Plan plan) {
         if (plan.cuts()) {
-            if (plan.known()) {
+            // Only epochs say that the master had this log, and those of another group can be the same.
+            if (plan.known() && (alignedBefore || saved.hasLogExpired(Instant.now()))) {
                 LOG.warn(
                         "agent: what follows the end of the log, {}, has expired on the master {}; copying begins anew",
                         plan.logEnd(),

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +43,32 @@ class ForeignLogTest extends StoreScenario {
         assertTrue(awaitProblem().contains("has another history"), slave::toString);
         assertEquals(end, slave.ranges().end());
         assertFalse(Files.exists(folder.resolve("2/cut-off")));
+    }
+
+    /** The master's files have expired, so no message can show whose log this is. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogThatEndsBeforeTheMastersBeginsIsSavedUnlessItHasExpired(boolean expired) throws Exception {
+        master.write("group a ", 2_500);
+        master.close();
+        master.expire(2);
+        master.open().lead(2, Set.of(1L));
+        slave.lead(1, Set.of(2L));
+        slave.write("group b ", 45);
+        if (expired) {
+            Files.setLastModifiedTime(
+                    Path.of(slave.store()
+                            .getCommitLog()
+                            .getMappedFileQueue()
+                            .getLastMappedFile()
+                            .getFileName()),
+                    FileTime.from(Instant.now().minus(Duration.ofDays(30))));
+        }
+
+        slave.follow(master, 2);
+
+        slave.awaitAllOf(master);
+        assertEquals(!expired, Files.exists(folder.resolve("2/cut-off")));
     }
 
     @Test

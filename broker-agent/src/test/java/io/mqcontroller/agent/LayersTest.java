@@ -90,6 +90,7 @@ class LayersTest {
                         ".comparison",
                         ".log",
                         ".tables",
+                        ".admission",
                         ".peers",
                         ".config",
                         ".compat")

@@ -53,6 +53,7 @@ final class AgentAssembly {
     private final BrokerController broker;
     private final Supplier<String> ownAddress;
     private final ControllerAccess login;
+    private final BrokerAdmission admission;
     private final AgentConfig config;
     private final WritePermit permit = new WritePermit(this::revokedEpoch);
     private final WritesInProgress writes = new WritesInProgress(permit);
@@ -78,10 +79,16 @@ final class AgentAssembly {
     private volatile Optional<BrokerCompanion> companion = Optional.empty();
 
     /** @param ownAddress reaches this broker whatever its role is */
-    AgentAssembly(BrokerController broker, Supplier<String> ownAddress, ControllerAccess login, Properties properties) {
+    AgentAssembly(
+            BrokerController broker,
+            Supplier<String> ownAddress,
+            ControllerAccess login,
+            BrokerAdmission admission,
+            Properties properties) {
         this.broker = broker;
         this.ownAddress = ownAddress;
         this.login = login;
+        this.admission = admission;
         BrokerConfig names = broker.getBrokerConfig();
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         config = AgentConfig.of(host(), properties);
@@ -113,6 +120,7 @@ final class AgentAssembly {
                 forwarding,
                 peers);
         agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
+        admission.learnReplicasFrom(agent::replicas);
     }
 
     private AgentConfig.Host host() {
@@ -189,7 +197,8 @@ final class AgentAssembly {
     }
 
     List<PutMessageHook> putMessageHooks() {
-        return List.of(new PermitHook(writes, health, services::areRunning), new SentBackHook(writes));
+        return List.of(
+                new PermitHook(writes, health, services::areRunning), new SentBackHook(writes), admission.bornHosts());
     }
 
     /** Needs RocketMQ's own processors to be registered. */

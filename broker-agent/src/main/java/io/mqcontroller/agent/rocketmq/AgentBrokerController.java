@@ -14,19 +14,22 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
+import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 
 /** Calls the {@link AgentAssembly} at the steps of RocketMQ's start and stop. */
 final class AgentBrokerController extends BrokerController {
     private final Properties properties;
     private final ControllerAccess login;
+    private final BrokerAdmission admission;
     private final CountDownLatch closed = new CountDownLatch(1);
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
-    AgentBrokerController(BrokerSettings settings, ControllerAccess login) {
+    AgentBrokerController(BrokerSettings settings, ControllerAccess login, BrokerAdmission admission) {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
         this.login = login;
+        this.admission = admission;
         properties = settings.properties();
         getConfiguration().registerConfig(properties);
     }
@@ -41,7 +44,7 @@ final class AgentBrokerController extends BrokerController {
         if (!super.initializeMessageStore()) {
             return false;
         }
-        parts = new AgentAssembly(this, super::getBrokerAddr, login, properties);
+        parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, properties);
         return true;
     }
 
@@ -93,6 +96,11 @@ final class AgentBrokerController extends BrokerController {
     public void registerProcessor() {
         super.registerProcessor();
         parts.registerProcessors();
+    }
+
+    @Override
+    public void setRequestPipeline(RequestPipeline stock) {
+        super.setRequestPipeline(admission.pipeline(stock));
     }
 
     /** The name server may still name the old master; a slave follows the one that the controllers name, if they do. */

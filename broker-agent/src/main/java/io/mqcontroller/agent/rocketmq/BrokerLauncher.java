@@ -46,6 +46,7 @@ final class BrokerLauncher {
         BrokerSettings settings = BrokerSettings.read(arguments);
         settings.notices().forEach(BrokerLauncher::say);
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
+        BrokerAdmission admission = new BrokerAdmission(settings);
         StoreFiles store = StoreFiles.of(settings.properties());
         try {
             if (arguments.check()) {
@@ -57,7 +58,7 @@ final class BrokerLauncher {
         } catch (IOException | UncheckedIOException e) {
             throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
         }
-        start(new AgentBrokerController(settings, login), proxy, arguments.proxyFile());
+        start(new AgentBrokerController(settings, login, admission), proxy, arguments.proxyFile());
     }
 
     /** RocketMQ names what keeps it from loading a store only in a log. */

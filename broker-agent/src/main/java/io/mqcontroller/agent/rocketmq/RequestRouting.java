@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
@@ -59,7 +58,6 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     }
 
     void serveAgentRequests(BrokerAgent agent, DamageReports damageReports) {
-        AgentRequestAuthorization.register();
         // One range at a time, so that clients keep the disk.
         ExecutorService logReader = new ThreadPoolExecutor(
                 1,

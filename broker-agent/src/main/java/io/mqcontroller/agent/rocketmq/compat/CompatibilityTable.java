@@ -24,6 +24,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.logfile.DefaultMappedFile;
 
@@ -99,12 +100,7 @@ public final class CompatibilityTable {
 
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
-        TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode")),
-        REQUEST_HEADERS(
-                "remoting/protocol/RequestHeaderRegistry",
-                "requestHeaderMap",
-                "Ljava/util/Map;",
-                Trait.REJECTS_REQUESTS_WITHOUT_RESOURCE);
+        TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"));
 
         final String owner;
         final String member;
@@ -142,6 +138,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + BROKER,
                             "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
+                            "setRequestPipeline",
                             "registerProcessor getBrokerAddr handleRegisterBrokerResult start startServiceWithoutCondition",
                             "shutdown shutdownBasicService"),
                     overrides(
@@ -164,7 +161,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
-                    overrides(ROCKETMQ + "remoting/CommandCustomHeader", "checkFields"),
+                    overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
                     overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write"),
                     overrides(
@@ -206,6 +203,7 @@ public final class CompatibilityTable {
             constant(REQUESTS, "GET_MIN_OFFSET", RequestCode.GET_MIN_OFFSET),
             constant(REQUESTS, "LOCK_BATCH_MQ", RequestCode.LOCK_BATCH_MQ),
             constant(REQUESTS, "UNLOCK_BATCH_MQ", RequestCode.UNLOCK_BATCH_MQ),
+            constant(REQUESTS, "GET_ALL_TOPIC_CONFIG", RequestCode.GET_ALL_TOPIC_CONFIG),
             constant(REQUESTS, "GET_ALL_CONSUMER_OFFSET", RequestCode.GET_ALL_CONSUMER_OFFSET),
             constant(REQUESTS, "GET_BROKER_CONFIG", RequestCode.GET_BROKER_CONFIG),
             constant(REQUESTS, "GET_TOPIC_CONFIG", RequestCode.GET_TOPIC_CONFIG),
@@ -237,6 +235,7 @@ public final class CompatibilityTable {
             constant("store/ConsumeQueue", "CQ_STORE_UNIT_SIZE", ConsumeQueue.CQ_STORE_UNIT_SIZE),
             constant("store/ConsumeQueue", "MSG_TAG_OFFSET_INDEX", ConsumeQueue.MSG_TAG_OFFSET_INDEX),
             constant(HA_CONNECTION, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE),
+            constant(HA_CLIENT, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAClient.HANDSHAKE_HEADER_SIZE),
             constant(HA_CONNECTION, "EPOCH_ENTRY_SIZE", AutoSwitchHAConnection.EPOCH_ENTRY_SIZE),
             constant("store/logfile/DefaultMappedFile", "OS_PAGE_SIZE", DefaultMappedFile.OS_PAGE_SIZE),
             mentions(STORE_CONFIG, "the file", "commitlog", "epochFileCheckpoint", "brokerIdentity"),

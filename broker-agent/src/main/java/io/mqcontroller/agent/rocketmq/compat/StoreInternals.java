@@ -20,10 +20,8 @@ import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.ServiceThread;
 import org.apache.rocketmq.common.TopicConfig;
-import org.apache.rocketmq.remoting.CommandCustomHeader;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.common.TlsMode;
-import org.apache.rocketmq.remoting.protocol.RequestHeaderRegistry;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -104,14 +102,6 @@ public final class StoreInternals {
         if (handler != null) {
             set(Hidden.TLS_MODE, handler, mode);
         }
-    }
-
-    /** Needed from 5.5.1 on. */
-    @SuppressWarnings("unchecked") // The generic type of the field.
-    static void registerHeader(int requestCode, Class<? extends CommandCustomHeader> header) {
-        ((Map<Integer, Class<? extends CommandCustomHeader>>)
-                        get(Hidden.REQUEST_HEADERS, RequestHeaderRegistry.getInstance()))
-                .put(requestCode, header);
     }
 
     /** Ends the thread in a field, and starts another one in its place. */

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
@@ -107,11 +108,12 @@ class CompatibilityCheckTest {
     @Test
     void aMemberIsRequiredOnlyOfReleasesThatNeedItsWorkaround() {
         DoctoredRelease release =
-                new DoctoredRelease().without("remoting/protocol/RequestHeaderRegistry", "requestHeaderMap");
-        String missing = "field Map RequestHeaderRegistry.requestHeaderMap is missing";
+                new DoctoredRelease().without("broker/BrokerController", "transactionMetricsFlushService");
+        String missing =
+                "field TransactionMetricsFlushService BrokerController.transactionMetricsFlushService is missing";
 
-        assertEquals(List.of(), CompatibilityCheck.problems(release, RELEASE));
-        assertTrue(CompatibilityCheck.problems(release, new RocketMqRelease(5, 5, 1))
+        assertEquals(List.of(missing), CompatibilityCheck.problems(release, RELEASE));
+        assertFalse(CompatibilityCheck.problems(release, new RocketMqRelease(5, 5, 1))
                 .contains(missing));
     }
 

@@ -1,0 +1,70 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.rocketmq.admission.AgentRequestGuard;
+import io.mqcontroller.agent.rocketmq.admission.BrokerCredentials;
+import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
+import io.mqcontroller.agent.rocketmq.admission.KnownReplicas;
+import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
+import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.rocketmq.auth.config.AuthConfig;
+import org.apache.rocketmq.broker.auth.pipeline.AuthenticationPipeline;
+import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
+
+/** Wires what tells the replicas of the group from other callers, on all ports of a broker. */
+final class BrokerAdmission {
+    private final BrokerSettings settings;
+    private final BrokerCredentials credentials;
+    private final KnownReplicas replicas = new KnownReplicas(this::knownReplicas);
+    private final BornHosts bornHosts = new BornHosts(replicas::isFromAny);
+    private volatile Supplier<List<ReplicaView>> agent = List::of;
+
+    /** @throws IllegalArgumentException if the credentials are incomplete */
+    BrokerAdmission(BrokerSettings settings) {
+        this.settings = settings;
+        credentials = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());
+    }
+
+    void learnReplicasFrom(Supplier<List<ReplicaView>> source) {
+        agent = source;
+    }
+
+    private List<ReplicaView> knownReplicas() {
+        return agent.get();
+    }
+
+    /** @param stock RocketMQ's authentication and authorization */
+    RequestPipeline pipeline(RequestPipeline stock) {
+        RequestPipeline guard = new AgentRequestGuard(
+                credentials, replicas, this::checksClients, stock, new AuthenticationPipeline(settings.auth()));
+        return guard.pipe((ctx, request) -> bornHosts.onRequest(ctx.channel()));
+    }
+
+    private boolean checksClients() {
+        AuthConfig auth = settings.auth();
+        // ACL 1.0 has no getter from 5.3.3 on.
+        return auth.isAuthenticationEnabled()
+                || auth.isAuthorizationEnabled()
+                || Boolean.parseBoolean(
+                        settings.properties().getProperty("aclEnable", "").strip());
+    }
+
+    BornHosts bornHosts() {
+        return bornHosts;
+    }
+
+    CredentialsQuestion credentialsQuestion() {
+        return new CredentialsQuestion(credentials);
+    }
+
+    ReplicationAdmission replicationPort(Supplier<RemotingClient> client) {
+        GroupIdentity group = GroupIdentity.of(settings.broker());
+        return new ReplicationAdmission(
+                credentials, group, replicas, address -> CredentialsQuestion.ask(client.get(), group, address));
+    }
+}

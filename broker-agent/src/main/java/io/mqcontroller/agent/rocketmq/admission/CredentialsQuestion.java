@@ -1,0 +1,61 @@
+package io.mqcontroller.agent.rocketmq.admission;
+
+import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import io.netty.channel.ChannelHandlerContext;
+import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+
+/**
+ * Asks a replica at its registered address whether it authenticates for replication, and responds to that question. A connection's own
+ * claim to be an older broker proves nothing.
+ */
+public record CredentialsQuestion(BrokerCredentials own) implements NettyRequestProcessor {
+    private static final String FIELD = "authenticates";
+    private static final long TIMEOUT_MS = 1_500;
+
+    /** Says what a replica can do. */
+    public enum Answer {
+        AUTHENTICATES,
+        /** It has an older agent, or no credentials. */
+        CANNOT_AUTHENTICATE,
+        NONE
+    }
+
+    /** Waits for the response. */
+    public static Answer ask(RemotingClient client, GroupIdentity group, String address) {
+        try {
+            RemotingCommand response =
+                    client.invokeSync(address, group.request(AgentRequest.AUTHENTICATES.code()), TIMEOUT_MS);
+            if (response.getCode() == ResponseCode.SUCCESS && response.getExtFields() != null) {
+                return Boolean.parseBoolean(response.getExtFields().get(FIELD))
+                        ? Answer.AUTHENTICATES
+                        : Answer.CANNOT_AUTHENTICATE;
+            }
+            return AgentRequestAuthorization.mayLackAgent(response.getCode())
+                    ? Answer.CANNOT_AUTHENTICATE
+                    : Answer.NONE;
+        } catch (RemotingException e) {
+            return Answer.NONE;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Answer.NONE;
+        }
+    }
+
+    @Override
+    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+        RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        response.addExtField(FIELD, Boolean.toString(own.areConfigured()));
+        return response;
+    }
+
+    @Override
+    public boolean rejectRequest() {
+        return false;
+    }
+}

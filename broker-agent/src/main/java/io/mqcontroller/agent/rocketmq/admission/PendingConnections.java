@@ -1,0 +1,92 @@
+package io.mqcontroller.agent.rocketmq.admission;
+
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.channels.SocketChannel;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+
+/** Holds new connections to the replication port until they are admitted or rejected, each on a thread of its own. */
+public final class PendingConnections {
+    static final int MAX_PENDING = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    private final ReplicationAdmission admission;
+    private final Replicator replicator;
+    /** With their sources, oldest first. */
+    private final Map<Thread, InetAddress> pending = new LinkedHashMap<>();
+
+    /** Takes an admitted connection over. */
+    public interface Replicator {
+        void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException;
+    }
+
+    public PendingConnections(ReplicationAdmission admission, Replicator replicator) {
+        this.admission = admission;
+        this.replicator = replicator;
+    }
+
+    /** Does not block. */
+    public synchronized void add(SocketChannel channel) {
+        if (pending.size() >= MAX_PENDING) {
+            // From the busiest source, so that a flood displaces itself and not a slave.
+            List<InetAddress> sources = List.copyOf(pending.values());
+            drop(Collections.max(
+                    pending.keySet(),
+                    Comparator.comparingInt(thread -> Collections.frequency(sources, pending.get(thread)))));
+        }
+        Thread thread = BrokerAgent.daemons("mqagent-admission").newThread(() -> decide(channel));
+        pending.put(thread, channel.socket().getInetAddress());
+        thread.start();
+    }
+
+    /** Closes the connections that are not admitted yet. */
+    public synchronized void close() {
+        List.copyOf(pending.keySet()).forEach(this::drop);
+    }
+
+    private void drop(Thread thread) {
+        pending.remove(thread);
+        thread.interrupt();
+    }
+
+    /** False if the connection of this thread was dropped. */
+    private synchronized boolean finish() {
+        return pending.remove(Thread.currentThread()) != null;
+    }
+
+    private void decide(SocketChannel channel) {
+        boolean served = false;
+        try {
+            Optional<SlaveHandshake> handshake = admission.admit(channel.socket());
+            // After finish() no interrupt comes, which would close a file of the store.
+            if (handshake.isPresent() && finish()) {
+                replicator.serve(channel, handshake.get());
+                served = true;
+            }
+        } catch (IOException | InterruptedException e) {
+            LOG.debug("agent: a connection to the replication port ended before it was admitted", e);
+        } finally {
+            finish();
+            if (!served) {
+                closeQuietly(channel);
+            }
+        }
+    }
+
+    private static void closeQuietly(SocketChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            // It is of no use any more either way.
+        }
+    }
+}

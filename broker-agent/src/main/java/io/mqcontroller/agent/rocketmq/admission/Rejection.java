@@ -1,0 +1,37 @@
+package io.mqcontroller.agent.rocketmq.admission;
+
+import java.util.Arrays;
+
+/** Names why a master does not replicate to a connection. The codes go over the wire. */
+enum Rejection {
+    UNKNOWN_REPLICA(
+            1,
+            "the controllers know no replica with this id in the master's group; check the slave's brokerName and controllerAddr"),
+    WRONG_CREDENTIALS(
+            2,
+            "the slave has not proved the master's innerClientAuthenticationCredentials; give both brokers the same"),
+    FOREIGN_ADDRESS(
+            3,
+            "the slave does not authenticate, and does not connect from its registered address;"
+                    + " give it the master's innerClientAuthenticationCredentials"),
+    UNREACHABLE(
+            4,
+            "the slave does not authenticate, and its registered address does not respond;"
+                    + " give it the master's innerClientAuthenticationCredentials, or let the master reach its port for clients");
+
+    final int code;
+    final String reason;
+
+    Rejection(int code, String reason) {
+        this.code = code;
+        this.reason = reason;
+    }
+
+    static String reasonOf(long code) {
+        return Arrays.stream(values())
+                .filter(rejection -> rejection.code == code)
+                .map(rejection -> rejection.reason)
+                .findFirst()
+                .orElse("cause " + code + "; see the master's broker.log");
+    }
+}

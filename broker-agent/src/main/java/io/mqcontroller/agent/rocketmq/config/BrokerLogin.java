@@ -1,16 +1,23 @@
 package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.runtime.ControllerTrust;
 import io.netty.handler.ssl.JdkSslContext;
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.TlsHelper;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 
 /** Reads from the broker's own settings how it connects to others, for the agent in it. */
@@ -23,14 +30,47 @@ public final class BrokerLogin {
                 user(auth.getInnerClientAuthenticationCredentials()));
     }
 
-    /** As RocketMQ's system properties {@code tls.client.*} say it. */
+    /** Sockets to controllers, as RocketMQ's settings {@code tls.client.*} say it. */
     public static SSLSocketFactory tls() {
         try {
-            // RocketMQ dials with the JDK's TLS only.
-            return ((JdkSslContext) TlsHelper.buildSslContext(true)).context().getSocketFactory();
+            // RocketMQ dials with the JDK's TLS only. This also loads tls.config.file into TlsSystemConfig.
+            SSLSocketFactory sockets =
+                    ((JdkSslContext) TlsHelper.buildSslContext(true)).context().getSocketFactory();
+            return trust().guard(sockets);
         } catch (IOException | CertificateException e) {
             throw new IllegalArgumentException("the files of tls.client.* can't be used: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * The agent does not wait for {@code tls.client.authServer=true}: with it the broker also rejects name servers that have no
+     * certificate of the CA yet.
+     */
+    private static ControllerTrust trust() throws IOException {
+        if (isVerificationTurnedOff()
+                || TlsSystemConfig.tlsTestModeEnable
+                || isUnset(TlsSystemConfig.tlsClientCertPath)
+                || isUnset(TlsSystemConfig.tlsClientTrustCertPath)) {
+            return ControllerTrust.BY_ROLE;
+        }
+        return ControllerTrust.of(
+                Path.of(TlsSystemConfig.tlsClientCertPath), Path.of(TlsSystemConfig.tlsClientTrustCertPath));
+    }
+
+    /** RocketMQ keeps no difference between an explicit {@code false} and its default, and skips a file that it may not read. */
+    private static boolean isVerificationTurnedOff() throws IOException {
+        Properties settings = new Properties(System.getProperties());
+        File file = new File(TlsSystemConfig.tlsConfigFile);
+        if (file.isFile()) {
+            try (InputStream in = new FileInputStream(file)) {
+                settings.load(in);
+            }
+        }
+        return settings.getProperty("tls.client.authServer", "").strip().equalsIgnoreCase("false");
+    }
+
+    private static boolean isUnset(String path) {
+        return path == null || path.isEmpty();
     }
 
     private static Optional<ControllerAccess.User> user(String credentials) {

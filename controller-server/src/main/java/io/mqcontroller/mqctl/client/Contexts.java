@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.client;
 
+import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
@@ -24,9 +25,15 @@ public final class Contexts {
 
     private final Path file;
     private final SortedMap<String, String> endpoints;
+    private final SortedMap<String, SortedMap<String, String>> logins;
     private final Optional<String> current;
 
-    private Contexts(Path file, SortedMap<String, String> endpoints, Optional<String> current) {
+    private Contexts(
+            Path file,
+            SortedMap<String, String> endpoints,
+            SortedMap<String, SortedMap<String, String>> logins,
+            Optional<String> current) {
+        this.logins = logins;
         this.file = file;
         this.endpoints = endpoints;
         this.current = current;
@@ -47,17 +54,22 @@ public final class Contexts {
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             content.load(reader);
         } catch (NoSuchFileException none) {
-            return new Contexts(file, new TreeMap<>(), Optional.empty());
+            return new Contexts(file, new TreeMap<>(), new TreeMap<>(), Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
             throw new CallException(ExitCode.USAGE, "the contexts in " + file + " can't be read: " + e.getMessage());
         }
         SortedMap<String, String> endpoints = new TreeMap<>();
+        SortedMap<String, SortedMap<String, String>> logins = new TreeMap<>();
         for (String key : content.stringPropertyNames()) {
             if (key.startsWith(PREFIX)) {
                 endpoints.put(key.substring(PREFIX.length()), content.getProperty(key));
+            } else if (key.indexOf('.') > 0) {
+                int dot = key.indexOf('.');
+                logins.computeIfAbsent(key.substring(dot + 1), name -> new TreeMap<>())
+                        .put(key.substring(0, dot), content.getProperty(key));
             }
         }
-        return new Contexts(file, endpoints, Optional.ofNullable(content.getProperty(CURRENT)));
+        return new Contexts(file, endpoints, logins, Optional.ofNullable(content.getProperty(CURRENT)));
     }
 
     public SortedMap<String, String> all() {
@@ -66,6 +78,11 @@ public final class Contexts {
 
     public Optional<String> current() {
         return current;
+    }
+
+    /** The options of TLS and credentials that a context keeps, by their names without dashes. Never a secret. */
+    public SortedMap<String, String> loginOf(String name) {
+        return logins.getOrDefault(name, new TreeMap<>());
     }
 
     /** @throws CallException if there is none by that name */
@@ -82,7 +99,7 @@ public final class Contexts {
     }
 
     /** The first one becomes the current one. */
-    public Contexts with(String name, String itsEndpoints) throws CallException {
+    public Contexts with(String name, String itsEndpoints, SortedMap<String, String> itsLogin) throws CallException {
         if (!NAME.matcher(name).matches()) {
             throw new CallException(
                     ExitCode.USAGE,
@@ -90,27 +107,32 @@ public final class Contexts {
         }
         SortedMap<String, String> changed = new TreeMap<>(endpoints);
         changed.put(name, itsEndpoints);
-        return new Contexts(file, changed, current.or(() -> Optional.of(name)));
+        SortedMap<String, SortedMap<String, String>> changedLogins = new TreeMap<>(logins);
+        changedLogins.put(name, itsLogin);
+        return new Contexts(file, changed, changedLogins, current.or(() -> Optional.of(name)));
     }
 
     public Contexts without(String name) throws CallException {
         endpointsOf(name);
         SortedMap<String, String> changed = new TreeMap<>(endpoints);
         changed.remove(name);
-        return new Contexts(file, changed, current.filter(other -> !other.equals(name)));
+        return new Contexts(file, changed, logins, current.filter(other -> !other.equals(name)));
     }
 
     public Contexts using(String name) throws CallException {
         endpointsOf(name);
-        return new Contexts(file, endpoints, Optional.of(name));
+        return new Contexts(file, endpoints, logins, Optional.of(name));
     }
 
     /** Written whole or not at all. */
     public void write() throws CallException {
         StringBuilder text = new StringBuilder("# Clusters of mqctl. \"mqctl context\" changes this file.\n");
         current.ifPresent(name -> text.append(CURRENT).append('=').append(name).append('\n'));
-        endpoints.forEach((name, where) ->
-                text.append(PREFIX).append(name).append('=').append(where).append('\n'));
+        endpoints.forEach((name, where) -> {
+            text.append(PREFIX).append(name).append('=').append(where).append('\n');
+            loginOf(name).forEach((option, value) -> text.append(BrokerConf.line(option + "." + name, value))
+                    .append('\n'));
+        });
         try {
             Path absolute = file.toAbsolutePath();
             Files.createDirectories(absolute.getParent());

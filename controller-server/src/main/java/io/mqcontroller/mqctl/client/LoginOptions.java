@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -83,8 +85,50 @@ final class LoginOptions {
                         .collect(Collectors.joining(","));
     }
 
-    Login login(Map<String, String> environment, String userHome) throws CallException {
+    /** The given options, as a context keeps them. Paths are absolute, because later commands run in other directories. */
+    SortedMap<String, String> toKeep() {
+        SortedMap<String, String> kept = new TreeMap<>();
+        if (tls) {
+            kept.put("tls", "true");
+        }
+        if (!user.isEmpty()) {
+            kept.put("user", user);
+        }
+        keep(kept, "ca", issuers);
+        keep(kept, "cert", certificate);
+        keep(kept, "key", key);
+        keep(kept, "secret-file", secretFile);
+        return kept;
+    }
+
+    private static void keep(Map<String, String> kept, String option, Path file) {
+        if (file != null) {
+            kept.put(option, file.toAbsolutePath().toString());
+        }
+    }
+
+    /** Fills in what the command line leaves out. A kept key goes only with its certificate, and a kept secret with its user. */
+    private void fillIn(Map<String, String> kept) {
+        tls |= kept.containsKey("tls") || kept.containsKey("cert");
+        issuers = orKept(issuers, kept.get("ca"));
+        if (certificate == null) {
+            certificate = orKept(null, kept.get("cert"));
+            key = orKept(key, kept.get("key"));
+        }
+        if (user.isEmpty() || user.equals(kept.get("user"))) {
+            user = kept.getOrDefault("user", "");
+            secretFile = orKept(secretFile, kept.get("secret-file"));
+        }
+    }
+
+    private static Path orKept(Path given, String kept) {
+        return given != null || kept == null ? given : Path.of(kept);
+    }
+
+    /** @param kept the options of the context in use */
+    Login login(Map<String, String> kept, Map<String, String> environment, String userHome) throws CallException {
         if (made == null) {
+            fillIn(kept);
             try {
                 made = controller == null ? ofOptions() : ofController(loaded(environment, userHome));
             } catch (IOException e) {
@@ -132,7 +176,7 @@ final class LoginOptions {
                         settings.dialling().get().key(),
                         settings.dialling().get().keyPassword()));
         return new Login(
-                encrypted ? Optional.of(ToolTls.context(List.of(), own).getSocketFactory()) : Optional.empty(),
+                encrypted ? Optional.of(ToolTls.ofController(settings, own).getSocketFactory()) : Optional.empty(),
                 false,
                 operator.map(credentials -> new Login.User(credentials.name(), credentials.secret())));
     }

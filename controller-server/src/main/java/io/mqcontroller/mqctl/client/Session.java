@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -130,7 +131,14 @@ public final class Session {
     }
 
     private Login login() throws CallException {
-        return login.login(environment, userHome);
+        // A context's credentials are not shown to controllers that are named otherwise, unless --context asks for it.
+        boolean applies = !context.isEmpty() || endpointsWithoutContext().isEmpty();
+        Map<String, String> kept = Map.of();
+        if (applies) {
+            Contexts contexts = contexts();
+            kept = contexts.loginOf(chosenAmong(contexts));
+        }
+        return login.login(kept, environment, userHome);
     }
 
     /** How long to wait for an answer. */
@@ -151,16 +159,25 @@ public final class Session {
     }
 
     private String endpointsText() throws CallException {
-        String named = firstOf(
-                firstOf(endpoints, login.endpoints(environment, userHome)),
-                context.isEmpty() ? environment.getOrDefault("MQCTL_ENDPOINTS", "") : "");
+        String named = endpointsWithoutContext();
         if (!named.isEmpty()) {
             return named;
         }
         Contexts contexts = contexts();
-        String chosen = firstOf(context, environment.getOrDefault("MQCTL_CONTEXT", ""));
-        chosen = firstOf(chosen, contexts.current().orElse(""));
+        String chosen = chosenAmong(contexts);
         return chosen.isEmpty() ? "" : contexts.endpointsOf(chosen);
+    }
+
+    private String endpointsWithoutContext() throws CallException {
+        return firstOf(
+                firstOf(endpoints, login.endpoints(environment, userHome)),
+                context.isEmpty() ? environment.getOrDefault("MQCTL_ENDPOINTS", "") : "");
+    }
+
+    private String chosenAmong(Contexts contexts) {
+        return firstOf(
+                firstOf(context, environment.getOrDefault("MQCTL_CONTEXT", "")),
+                contexts.current().orElse(""));
     }
 
     private static String firstOf(String preferred, String otherwise) {
@@ -170,6 +187,11 @@ public final class Session {
     /** What was given with {@code --endpoints}, if anything. */
     public String endpointsOption() {
         return endpoints;
+    }
+
+    /** What was given with the options of TLS and credentials. */
+    public SortedMap<String, String> loginOptions() {
+        return login.toKeep();
     }
 
     public Contexts contexts() throws CallException {

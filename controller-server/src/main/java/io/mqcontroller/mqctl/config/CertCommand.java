@@ -1,13 +1,15 @@
 package io.mqcontroller.mqctl.config;
 
-import io.mqcontroller.controller.config.ConfigLoader;
 import io.mqcontroller.controller.config.ControllerConfig;
-import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.mqctl.client.CommandGroup;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.CertificateNames;
+import io.mqcontroller.proto.config.GroupLimit;
+import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.tls.CertificateFolder;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,59 +35,67 @@ import picocli.CommandLine.Parameters;
 public final class CertCommand extends CommandGroup {
     private static final int WARN_DAYS = 14;
 
-    /** Options of those that write certificates. */
+    /** What the commands that write certificates share. */
     abstract static class Writing extends SessionCommand {
-        @Option(
-                names = {"-c", "--config"},
-                paramLabel = "FILE",
-                required = true,
-                description = "Configuration of one of the controllers: it names all of them.")
-        private Path config;
+        @Mixin
+        private CertificateOptions options = new CertificateOptions();
 
         @Option(
-                names = "--out",
-                paramLabel = "FOLDER",
-                required = true,
-                description = "Where the files are, or are to be: one folder for each who gets some.")
-        private Path out;
-
-        @Option(names = "--days", paramLabel = "N", description = "For how long they are valid. Default: 825.")
-        private int days = 825;
-
-        @Option(
-                names = "--operator",
-                paramLabel = "NAME",
-                description = "Somebody who may change things; may be given several times. Default: admin.")
-        private List<String> operators = List.of("admin");
+                names = "--group",
+                paramLabel = "[CLUSTER/]NAME",
+                description =
+                        "A broker group that gets a certificate limited to it; may be given several times. Default: one"
+                                + " certificate for all brokers.")
+        private List<String> groups = List.of();
 
         @Override
         public Integer call() throws CallException {
-            ControllerConfig loaded;
+            ControllerConfig cluster = options.load(session());
+            CertificateFolder folder = options.folderOf(cluster);
             try {
-                loaded = ConfigLoader.loadWithoutTls(
-                        config, session().environment(), session().userHome());
-            } catch (InvalidConfigException e) {
-                throw new CallException(ExitCode.USAGE, e.getMessage());
-            }
-            CertificateFolder folder = new CertificateFolder(out, loaded.cluster(), days);
-            try {
-                List<Path> written = new ArrayList<>();
+                addNamed(cluster, folder);
                 begin(folder);
-                loaded.members()
-                        .forEach((id, address) -> folder.add("controller", id.value(), Optional.of(address.host())));
-                folder.add("broker", "broker", Optional.empty());
-                operators.forEach(name -> folder.add("operator", name, Optional.empty()));
-                written.addAll(folder.write());
+                addDefaults(folder);
+                List<Path> written = folder.write();
                 Report report = new Report("Certificates").field("folders", List.copyOf(written));
                 written.forEach(path -> report.line(path.toString()));
                 report.line(
-                        "Copy each folder to where it belongs, and name its tls.properties there: -Dtls.config.file=FILE,"
-                                + " or for a controller tls.config.file=FILE in its configuration. ca/ stays with you.");
+                        "Copy each directory to its machine, and name its tls.properties there: -Dtls.config.file=FILE,"
+                                + " or for a controller tls.config.file=FILE in its configuration. Keep ca/ offline.");
                 session().print(report);
                 return ExitCode.OK.number();
             } catch (IOException e) {
                 throw new CallException(ExitCode.FAILED, e.getMessage());
             }
+        }
+
+        private void addNamed(ControllerConfig cluster, CertificateFolder folder) throws IOException, CallException {
+            for (NodeId id : cluster.members().keySet()) {
+                folder.add(
+                        RoleUri.CONTROLLER,
+                        id.value(),
+                        Optional.of(cluster.members().get(id).host()));
+            }
+            for (String group : groups) {
+                try {
+                    folder.addGroup(GroupLimit.parse(group));
+                } catch (IllegalArgumentException e) {
+                    throw new CallException(ExitCode.USAGE, "--group \"" + group + "\": " + e.getMessage());
+                }
+            }
+            for (String name : options.operators) {
+                folder.add(CertificateOptions.OPERATOR, name, Optional.empty());
+            }
+        }
+
+        private static void addDefaults(CertificateFolder folder) throws IOException {
+            if (!folder.hasRole(RoleUri.BROKER)) {
+                folder.add(RoleUri.BROKER, RoleUri.BROKER, Optional.empty());
+            }
+            if (!folder.hasRole(CertificateOptions.OPERATOR)) {
+                folder.add(CertificateOptions.OPERATOR, CertificateOptions.DEFAULT_OPERATOR, Optional.empty());
+            }
+            folder.add(CertificateOptions.NAME_SERVER, CertificateOptions.NAME_SERVER, Optional.empty());
         }
 
         abstract void begin(CertificateFolder folder) throws IOException;
@@ -93,8 +104,8 @@ public final class CertCommand extends CommandGroup {
     @Command(
             name = "create",
             description =
-                    "Makes an issuer, and a folder with certificate, key and tls.properties for each controller, for the"
-                            + " brokers and for operators.")
+                    "Makes a CA, and a directory with certificate, key and tls.properties for each controller, the"
+                            + " brokers, the name servers and each operator.")
     static final class Create extends Writing {
         @Override
         void begin(CertificateFolder folder) throws IOException {
@@ -105,12 +116,13 @@ public final class CertCommand extends CommandGroup {
     @Command(
             name = "renew",
             description =
-                    "Makes all certificates of such a folder anew, by the same issuer. Running controllers take them"
-                            + " within seconds.")
+                    "Renews all certificates in --out with the same CA, and adds those that the options name. Running"
+                            + " controllers load them within seconds.")
     static final class Renew extends Writing {
         @Override
         void begin(CertificateFolder folder) throws IOException {
             folder.readIssuer();
+            folder.addExisting();
         }
     }
 
@@ -135,7 +147,16 @@ public final class CertCommand extends CommandGroup {
                             until.toString(),
                             io.mqcontroller.mqctl.report.Cell.of(left, left < WARN_DAYS ? Tone.BAD : Tone.NONE));
                     all.add(Report.object(
-                            "subject", subject, "issuer", issuer, "until", until.toString(), "daysLeft", left));
+                            "subject",
+                            subject,
+                            "issuer",
+                            issuer,
+                            "until",
+                            until.toString(),
+                            "daysLeft",
+                            left,
+                            "names",
+                            CertificateNames.of(certificate)));
                 }
                 session()
                         .print(new Report("Certificate")

@@ -38,7 +38,10 @@ public final class ContextCommand extends CommandGroup {
 
     @Command(
             name = "add",
-            description = "Names the cluster that --endpoints lead to. The first one becomes the current one.")
+            description = {
+                "Names the cluster that --endpoints lead to. The first one becomes the current one.",
+                "It also keeps --tls, --ca, --cert, --key, --user and --secret-file, but never a secret."
+            })
     static final class Add extends SessionCommand {
 
         @Parameters(paramLabel = "NAME", description = "Its name.")
@@ -52,7 +55,10 @@ public final class ContextCommand extends CommandGroup {
                         ExitCode.USAGE,
                         "of the context \"" + name + "\" the endpoints are missing: --endpoints HOST:PORT,...");
             }
-            return done(session(), session().contexts().with(name, endpoints), "kept: " + name);
+            return done(
+                    session(),
+                    session().contexts().with(name, endpoints, session().loginOptions()),
+                    "kept: " + name);
         }
     }
 
@@ -92,7 +98,15 @@ public final class ContextCommand extends CommandGroup {
                 boolean current =
                         contexts.current().filter(context.getKey()::equals).isPresent();
                 table.row(current ? "*" : "-", context.getKey(), context.getValue());
-                all.add(Report.object("name", context.getKey(), "endpoints", context.getValue(), "current", current));
+                all.add(Report.object(
+                        "name",
+                        context.getKey(),
+                        "endpoints",
+                        context.getValue(),
+                        "current",
+                        current,
+                        "options",
+                        contexts.loginOf(context.getKey())));
             }
             session()
                     .print(new Report("Contexts")

@@ -34,7 +34,7 @@ public final class DoctorCommand extends SessionCommand {
         Controllers controllers = session().controllers();
         ClusterStatus cluster = ClusterStatus.ask(controllers);
         if (cluster.nodes().stream().noneMatch(node -> node.said().isPresent())) {
-            throw new CallException(ExitCode.UNAVAILABLE, "no controller answers; is the address right?");
+            throw new CallException(ExitCode.UNAVAILABLE, cluster.whyUnreached());
         }
         List<Endpoint> answering = cluster.nodes().stream()
                 .filter(node -> node.said().isPresent())

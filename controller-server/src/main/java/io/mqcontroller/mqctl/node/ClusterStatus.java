@@ -24,15 +24,16 @@ import java.util.Optional;
  * @param nodes in the order of their endpoints
  * @param strangers addresses that the user gave, where nobody answers and that no controller knows: those of
  *     controllers that were replaced and switched off
+ * @param rejected whether a controller wants TLS or other credentials
  */
-public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers) {
+public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean rejected) {
     public ClusterStatus {
         nodes = List.copyOf(nodes);
         strangers = List.copyOf(strangers);
     }
 
     public ClusterStatus(List<Node> nodes) {
-        this(nodes, List.of());
+        this(nodes, List.of(), false);
     }
 
     /** The health of the cluster; exit codes of {@code mqctl health} follow its order. */
@@ -89,12 +90,14 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers) {
     public static ClusterStatus ask(Controllers controllers) throws CallException {
         List<Node> nodes = new ArrayList<>();
         Map<Endpoint, String> members = controllers.members();
+        boolean rejected = false;
         for (Answer answer : controllers.askEachSoon(List.copyOf(members.keySet()), ClusterStatus::request)) {
             nodes.add(nodeOf(answer, members.get(answer.endpoint())));
+            rejected |= answer.isRejected();
         }
         List<Endpoint> strangers = strangersAmong(nodes);
         nodes.removeIf(node -> strangers.contains(node.endpoint()));
-        return new ClusterStatus(withLeaderThroughOthers(withoutTwins(nodes), controllers), strangers);
+        return new ClusterStatus(withLeaderThroughOthers(withoutTwins(nodes), controllers), strangers, rejected);
     }
 
     private static List<Endpoint> strangersAmong(List<Node> nodes) {
@@ -187,6 +190,11 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers) {
         return nodes.stream().anyMatch(node -> node.said().isPresent());
     }
 
+    /** What to tell the user when no controller has reported its status. */
+    public String whyUnreached() {
+        return rejected ? Controllers.REJECTED : "no controller answers; is the address right?";
+    }
+
     /** What is wrong with groups; empty if there is no leader, or it is too old to tell. */
     public Optional<GroupProblems> problems() {
         return leader().filter(NodeStatusReply::hasProblems).map(NodeStatusReply::getProblems);
@@ -216,7 +224,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers) {
     List<String> reasons() {
         List<String> reasons = new ArrayList<>();
         if (!isReached()) {
-            reasons.add("no controller answers; is the address right?");
+            reasons.add(whyUnreached());
         } else if (leader().isEmpty()) {
             reasons.add("no controller that answers leads: nothing is decided; brokers go on as they are");
         }
@@ -227,7 +235,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers) {
         }
         for (Node node : nodes) {
             if (node.said().isEmpty()) {
-                reasons.add(node.name() + " does not answer: " + node.failure());
+                reasons.add(node.name() + (rejected ? ": " : " does not answer: ") + node.failure());
             } else if (node.wasRemoved()) {
                 reasons.add(node.name() + " was removed from the cluster: stop it, and ask another one");
             } else {

@@ -50,7 +50,7 @@ public final class FeaturesCommand extends SessionCommand {
                 .map(Node::endpoint)
                 .toList();
         if (answering.isEmpty()) {
-            throw new CallException(ExitCode.UNAVAILABLE, "no controller answers; is the address right?");
+            throw new CallException(ExitCode.UNAVAILABLE, cluster.whyUnreached());
         }
         boolean told = false;
         for (Answer answer : controllers.askEach(answering, () -> ClientFrame.newBuilder()

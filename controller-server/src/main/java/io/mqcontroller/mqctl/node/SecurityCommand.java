@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.config.SecurityInitCommand;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
@@ -17,6 +18,7 @@ import io.mqcontroller.wire.client.Controllers.Answer;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -25,6 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code mqctl security}: who asks without a right to it, and whether that is refused. */
 @Command(
         name = "security",
+        subcommands = SecurityInitCommand.class,
         description = {
             "Shows who has asked for something without a right to it in the last ten minutes, and whether it was refused.",
             "With \"check\" exit code 1 if there was anybody: then authenticationEnabled=true would shut somebody out.",
@@ -32,6 +35,9 @@ import picocli.CommandLine.Parameters;
                     + " tls.server.mode=enforcing would."
         })
 public final class SecurityCommand extends SessionCommand {
+    /** What this command asks for. Every other client that asks for the members goes on to a request that is listed. */
+    private static final Set<String> OWN_REQUESTS = Set.of("cluster", "security");
+
     @Parameters(
             arity = "0..1",
             paramLabel = "check|check-tls",
@@ -42,8 +48,7 @@ public final class SecurityCommand extends SessionCommand {
     public Integer call() throws CallException {
         if (!List.of("", "check", "check-tls").contains(check)) {
             throw new CallException(
-                    ExitCode.USAGE,
-                    "\"" + check + "\" is nothing that can be done; right are \"check\" and \"check-tls\"");
+                    ExitCode.USAGE, "\"" + check + "\" is no action; expected check, check-tls or init");
         }
         Controllers controllers = session().controllers();
         Table nodes = new Table("CONTROLLER", "TLS", "AUTHENTICATION", "IN FORCE");
@@ -52,10 +57,12 @@ public final class SecurityCommand extends SessionCommand {
         List<Object> everybody = new ArrayList<>();
         SortedSet<String> withoutTls = new TreeSet<>();
         boolean unanswered = false;
+        boolean rejected = false;
         for (Answer answer : controllers.askEach(controllers.discover(), () -> ClientFrame.newBuilder()
                 .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
             if (!answer.isThere() || answer.frame().getStatus().getCode() != StatusCode.OK) {
                 String why = answer.isThere() ? answer.frame().getStatus().getMessage() : answer.failure();
+                rejected |= answer.isRejected();
                 nodes.row(answer.endpoint().toString(), Cell.of(why, Tone.BAD), "-", "-");
                 unanswered = true;
                 continue;
@@ -74,6 +81,9 @@ public final class SecurityCommand extends SessionCommand {
                     reply.getInForce()));
             withoutTls.addAll(reply.getWithoutTlsList());
             for (LackingRight one : reply.getLackingList()) {
+                if (OWN_REQUESTS.contains(one.getRequest())) {
+                    continue;
+                }
                 lacking.row(one.getWho(), one.getRequest(), one.getWhy(), Cell.duration(one.getAgoMs()));
                 everybody.add(Report.object(
                         "who",
@@ -91,6 +101,14 @@ public final class SecurityCommand extends SessionCommand {
                 .field("lacking", everybody)
                 .field("withoutTls", List.copyOf(withoutTls))
                 .table(nodes);
+        if (rejected) {
+            report.line(Controllers.REJECTED, Tone.BAD);
+        }
+        if (all.isEmpty()) {
+            // Without a response, an empty list is no good news.
+            session().print(report);
+            return exitCode(check.isEmpty());
+        }
         if (check.equals("check-tls")) {
             session().print(tellWithoutTls(report, withoutTls));
             return exitCode(withoutTls.isEmpty() && !unanswered);

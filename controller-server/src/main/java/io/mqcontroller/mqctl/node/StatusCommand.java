@@ -58,7 +58,7 @@ public final class StatusCommand extends SessionCommand {
                         "-",
                         "-",
                         "-",
-                        Cell.of("no answer: " + node.failure(), Tone.BAD));
+                        Cell.of((cluster.rejected() ? "" : "no answer: ") + node.failure(), Tone.BAD));
                 nodes.add(Report.object(
                         "id",
                         node.id().isEmpty() ? null : node.id(),
@@ -88,7 +88,9 @@ public final class StatusCommand extends SessionCommand {
 
     /** What an operator must know first. */
     private static void addProblems(Report report, ClusterStatus cluster) {
-        if (!cluster.isReached()) {
+        if (!cluster.isReached() && cluster.rejected()) {
+            report.line("Rejected: " + cluster.whyUnreached(), Tone.BAD);
+        } else if (!cluster.isReached()) {
             report.line("No controller answers. Is the address right?", Tone.BAD);
         } else if (cluster.leader().isEmpty()) {
             report.line(

@@ -5,7 +5,6 @@ import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.controller.config.TlsSource;
 import io.mqcontroller.proto.config.CertificateNames;
 import io.mqcontroller.server.port.PortTls;
-import io.mqcontroller.wire.tls.ToolTls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
@@ -241,10 +240,10 @@ public final class ControllerTls implements PortTls {
     }
 
     /** What encrypts a blocking connection to another controller; empty: it is dialled without TLS. */
-    public Optional<SSLSocketFactory> socketsToControllers() throws IOException {
+    public Optional<SSLSocketFactory> socketsToControllers() {
         TlsContexts contexts = now;
         return contexts.settings().dialsPeers() || isDemanded()
-                ? Optional.of(ToolTls.context(List.of(), contexts.own()).getSocketFactory())
+                ? Optional.of(contexts.blocking().getSocketFactory())
                 : Optional.empty();
     }
 

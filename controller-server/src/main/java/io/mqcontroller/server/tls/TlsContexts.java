@@ -4,6 +4,7 @@ import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.controller.config.TlsSettings.ClientCertificate;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
+import io.mqcontroller.wire.tls.ToolTls;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -13,6 +14,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -22,6 +24,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * @param accepting of the configured certificate; empty: the controller's own one is used
  * @param brokers for dialling brokers, whose certificates nobody checks: they make one at each start by default
  * @param controllers for dialling controllers; empty: without TLS
+ * @param blocking for dialling controllers as a tool does
  * @param clientIssuers what certificates of clients are checked by
  * @param accepted what those see who connect; empty: the controller's own certificate
  * @param own what is presented where this controller dials; empty: nothing
@@ -31,6 +34,7 @@ record TlsContexts(
         Optional<SslContext> accepting,
         SslContext brokers,
         Optional<SslContext> controllers,
+        SSLContext blocking,
         Optional<X509ExtendedTrustManager> clientIssuers,
         Optional<CertifiedKey> accepted,
         Optional<CertifiedKey> own) {
@@ -56,6 +60,7 @@ record TlsContexts(
                                         ? trusting(settings.trustedControllers())
                                         : Optional.empty()))
                         : Optional.empty(),
+                ToolTls.ofController(settings, dialling),
                 clientIssuers,
                 accepted,
                 dialling);

@@ -25,6 +25,11 @@ import java.util.function.Supplier;
 
 /** Client of the controllers of one cluster: asks any of them, the leader, or each. */
 public final class Controllers {
+    /** What a user is told whom the controllers reject. */
+    public static final String REJECTED =
+            "the cluster requires TLS or credentials that this command lacks: give --ca, and --cert"
+                    + " with --key or --user; on a controller's machine, -c controller.conf";
+
     /** Short, so that the next controller is asked soon if one is gone. */
     private static final long MAX_CONNECT_MS = 2_000;
 
@@ -59,7 +64,20 @@ public final class Controllers {
     }
 
     /** The result of asking one controller: an answer, whatever its code, or the reason why there is none. */
-    public record Answer(Endpoint endpoint, ServerFrame frame, String failure) {
+    public record Answer(Endpoint endpoint, ServerFrame frame, String failure, boolean connectionRejected) {
+        Answer(Endpoint endpoint, ServerFrame frame, String failure) {
+            this(endpoint, frame, failure, false);
+        }
+
+        static Answer failed(Endpoint endpoint, IOException cause) {
+            return new Answer(endpoint, null, NetworkFailure.inWords(cause), cause instanceof RejectedException);
+        }
+
+        /** Whether the controller is there, and wants TLS or other credentials. */
+        public boolean isRejected() {
+            return connectionRejected || isThere() && frame.getStatus().getCode() == StatusCode.NO_PERMISSION;
+        }
+
         public boolean isThere() {
             return frame != null;
         }
@@ -76,14 +94,16 @@ public final class Controllers {
     /** Asks the controllers in turn until one answers. */
     public ServerFrame askAny(Supplier<ClientFrame.Builder> request) throws CallException {
         Map<Endpoint, String> failures = new LinkedHashMap<>();
+        boolean rejected = false;
         for (Endpoint endpoint : known()) {
             Answer answer = ask(endpoint, request.get(), timeoutMs);
             if (answer.isThere()) {
                 return checked(answer.frame(), endpoint);
             }
             failures.put(endpoint, answer.failure());
+            rejected |= answer.isRejected();
         }
-        throw new CallException(ExitCode.UNAVAILABLE, nobodyAnswers(failures));
+        throw new CallException(ExitCode.UNAVAILABLE, nobodyAnswers(failures, rejected));
     }
 
     /** Asks several controllers at the same time; the answers are in their order. */
@@ -227,13 +247,17 @@ public final class Controllers {
         try {
             return ToolConnection.open(endpoint, version, login, (int) Math.min(timeoutMs, MAX_CONNECT_MS));
         } catch (IOException e) {
+            String failure = endpoint + ": " + NetworkFailure.inWords(e);
             throw new CallException(
-                    ExitCode.UNAVAILABLE, "no answer from " + endpoint + ": " + NetworkFailure.inWords(e));
+                    ExitCode.UNAVAILABLE,
+                    e instanceof RejectedException ? REJECTED + " (" + failure + ")" : "no answer from " + failure);
         }
     }
 
-    static String nobodyAnswers(Map<Endpoint, String> failures) {
-        return "no answer from " + describe(failures) + "; is the address right?";
+    static String nobodyAnswers(Map<Endpoint, String> failures, boolean rejected) {
+        return rejected
+                ? REJECTED + " (" + describe(failures) + ")"
+                : "no answer from " + describe(failures) + "; is the address right?";
     }
 
     /**
@@ -278,7 +302,7 @@ public final class Controllers {
                 throw e;
             }
         } catch (IOException e) {
-            return new Answer(endpoint, null, NetworkFailure.inWords(e));
+            return Answer.failed(endpoint, e);
         }
     }
 
@@ -287,7 +311,7 @@ public final class Controllers {
                 ToolConnection.open(endpoint, version, login, (int) Math.min(withinMs, MAX_CONNECT_MS))) {
             return new Answer(endpoint, connection.call(request, (int) withinMs), "");
         } catch (IOException e) {
-            return new Answer(endpoint, null, NetworkFailure.inWords(e));
+            return Answer.failed(endpoint, e);
         }
     }
 
@@ -303,7 +327,10 @@ public final class Controllers {
                     default -> ExitCode.PRECONDITION;
                 };
         if (code != ExitCode.OK) {
-            throw new CallException(code, status.getMessage() + " (" + status.getCode() + ", said by " + from + ")");
+            throw new CallException(
+                    code,
+                    status.getMessage() + " (" + status.getCode() + ", said by " + from + ")"
+                            + (status.getCode() == StatusCode.NO_PERMISSION ? "; " + REJECTED : ""));
         }
         return frame;
     }

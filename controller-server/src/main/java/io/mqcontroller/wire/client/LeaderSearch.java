@@ -30,6 +30,7 @@ final class LeaderSearch {
     private final Map<Endpoint, Endpoint> namedBy = new HashMap<>();
 
     private Optional<Endpoint> silentLeader = Optional.empty();
+    private boolean rejected;
     private boolean answered;
 
     /** @param changes the request changes something: if its answer is lost it is not sent again */
@@ -47,7 +48,7 @@ final class LeaderSearch {
             Optional<ServerFrame> found = askAll(known);
             if (found.isPresent()) {
                 return found.get();
-            } else if (leftMs() <= RETRY_PAUSE_MS) {
+            } else if (leftMs() <= RETRY_PAUSE_MS || !answered && rejected) {
                 throw failure();
             }
             if (answered && !discovered) {
@@ -70,6 +71,7 @@ final class LeaderSearch {
                 continue;
             }
             Answer answer = controllers.askOnce(endpoint, request.get(), leftMs(), changes);
+            rejected |= answer.isRejected();
             Optional<ServerFrame> found = answer.isThere() ? leaders(answer, candidates) : throughOther(answer);
             if (found.isPresent()) {
                 return found;
@@ -115,8 +117,8 @@ final class LeaderSearch {
     }
 
     private CallException failure() {
-        if (!answered) {
-            return new CallException(ExitCode.UNAVAILABLE, Controllers.nobodyAnswers(failures));
+        if (!answered || rejected) {
+            return new CallException(ExitCode.UNAVAILABLE, Controllers.nobodyAnswers(failures, rejected));
         }
         return new CallException(
                 ExitCode.UNAVAILABLE,

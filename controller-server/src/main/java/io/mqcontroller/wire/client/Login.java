@@ -2,22 +2,27 @@ package io.mqcontroller.wire.client;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
  * How the operator's tool connects, and who it says it is.
  *
- * @param tls empty: without encryption
+ * @param currentTls asked for each connection, because a controller reloads its files; empty: without encryption
  * @param checksHost whether the controller's certificate must be for the host that is dialled
  * @param user empty: it proves nothing beside a certificate
  */
-public record Login(Optional<SSLSocketFactory> tls, boolean checksHost, Optional<User> user) {
+public record Login(Supplier<Optional<SSLSocketFactory>> currentTls, boolean checksHost, Optional<User> user) {
     /** Neither encrypted nor proved. */
     public static final Login PLAIN = new Login(Optional.empty(), false, Optional.empty());
 
     public Login {
-        Objects.requireNonNull(tls, "tls");
+        Objects.requireNonNull(currentTls, "currentTls");
         Objects.requireNonNull(user, "user");
+    }
+
+    public Login(Optional<SSLSocketFactory> tls, boolean checksHost, Optional<User> user) {
+        this(() -> tls, checksHost, user);
     }
 
     /** A name and its secret. */

@@ -1,5 +1,7 @@
 package io.mqcontroller.wire.client;
 
+import io.mqcontroller.proto.config.CertificateNames;
+import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.NodeKind;
@@ -8,17 +10,29 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.wire.tls.ToolTls;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /** A blocking connection of the operator's tool to one controller. Not thread safe. */
 public final class ToolConnection implements AutoCloseable {
@@ -38,9 +52,45 @@ public final class ToolConnection implements AutoCloseable {
 
     /**
      * @param version of this software
-     * @throws IOException also if the other side is no controller, or refuses
+     * @throws IOException also if the other side is no controller; {@link RejectedException} if TLS or the credentials are the cause
      */
     static ToolConnection open(Endpoint endpoint, String version, Login login, int timeoutMs) throws IOException {
+        try {
+            return openAs(endpoint, version, login, timeoutMs);
+        } catch (SSLException e) {
+            throw isAboutCertificates(e) ? new RejectedException(NetworkFailure.inWords(e)) : e;
+        } catch (ConnectException | NoRouteToHostException e) {
+            throw e;
+        } catch (EOFException | SocketException e) {
+            if (login.currentTls().get().isEmpty() && speaksTls(endpoint, version, timeoutMs)) {
+                throw new RejectedException("it requires TLS");
+            }
+            throw e;
+        }
+    }
+
+    /** A controller that requires TLS closes other connections without a word. The probe presents no credentials. */
+    private static boolean speaksTls(Endpoint endpoint, String version, int timeoutMs) {
+        try {
+            SSLSocketFactory sockets =
+                    ToolTls.context(List.of(), Optional.empty()).getSocketFactory();
+            openAs(endpoint, version, new Login(Optional.of(sockets), false, Optional.empty()), timeoutMs)
+                    .close();
+            return true;
+        } catch (IOException e) {
+            return e instanceof SSLException failed && isAboutCertificates(failed);
+        }
+    }
+
+    /** Either side has rejected the other's certificate, or misses one. The JDK tells an alert of the other side only by its text. */
+    private static boolean isAboutCertificates(SSLException failure) {
+        return failure instanceof SSLPeerUnverifiedException
+                || failure.getCause() instanceof CertificateException
+                || String.valueOf(failure.getMessage()).matches("(?s).*alert: \\w*(certificate|unknown_ca).*");
+    }
+
+    private static ToolConnection openAs(Endpoint endpoint, String version, Login login, int timeoutMs)
+            throws IOException {
         Socket socket = connect(endpoint, timeoutMs);
         try {
             socket.setTcpNoDelay(true);
@@ -79,17 +129,21 @@ public final class ToolConnection implements AutoCloseable {
     }
 
     private static Socket encrypted(Socket socket, Endpoint endpoint, Login login) throws IOException {
-        if (login.tls().isEmpty()) {
+        Optional<SSLSocketFactory> tls = login.currentTls().get();
+        if (tls.isEmpty()) {
             return socket;
         }
-        SSLSocket encrypted =
-                (SSLSocket) login.tls().get().createSocket(socket, endpoint.host(), endpoint.port(), true);
+        SSLSocket encrypted = (SSLSocket) tls.get().createSocket(socket, endpoint.host(), endpoint.port(), true);
         if (login.checksHost()) {
             SSLParameters parameters = encrypted.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             encrypted.setSSLParameters(parameters);
         }
         encrypted.startHandshake();
+        X509Certificate shown = (X509Certificate) encrypted.getSession().getPeerCertificates()[0];
+        if (RoleUri.rulesOutController(CertificateNames.of(shown))) {
+            throw new SSLPeerUnverifiedException("its certificate is not a controller's");
+        }
         return encrypted;
     }
 
@@ -124,7 +178,7 @@ public final class ToolConnection implements AutoCloseable {
                                         by.getChallenge()))),
                 timeoutMs);
         if (answer.getStatus().getCode() != StatusCode.OK) {
-            throw new IOException(answer.getStatus().getMessage());
+            throw new RejectedException(answer.getStatus().getMessage());
         }
     }
 

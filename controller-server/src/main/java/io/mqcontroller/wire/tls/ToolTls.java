@@ -1,10 +1,12 @@
 package io.mqcontroller.wire.tls;
 
+import io.mqcontroller.controller.config.TlsSettings;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -32,6 +34,21 @@ public final class ToolTls {
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS can't be set up: " + e.getMessage(), e);
         }
+    }
+
+    /** The context of a blocking connection with a controller's own settings. It verifies where that controller verifies its peers. */
+    public static SSLContext ofController(TlsSettings settings, Optional<CertifiedKey> own) throws IOException {
+        List<X509Certificate> trusted = new ArrayList<>();
+        if (settings.dialsPeers()
+                && settings.verifiesControllers()
+                && settings.trustedControllers().isPresent()
+                && settings.accepted().isPresent()) {
+            trusted.addAll(Certificates.read(settings.trustedControllers().get()));
+            // A single controller may have a certificate of another CA than its clients.
+            trusted.add(
+                    Certificates.read(settings.accepted().get().certificate()).get(0));
+        }
+        return context(trusted, own);
     }
 
     private static KeyStore store(Optional<CertifiedKey> own) throws IOException, GeneralSecurityException {

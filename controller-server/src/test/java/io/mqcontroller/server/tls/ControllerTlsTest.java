@@ -54,6 +54,7 @@ class ControllerTlsTest {
     private final List<RpcObserver.Turned> turnedAway = new CopyOnWriteArrayList<>();
     private final List<String> causes = new CopyOnWriteArrayList<>();
     private final List<List<String>> clients = new CopyOnWriteArrayList<>();
+    private final List<String> takenForControllers = new CopyOnWriteArrayList<>();
     private ControllerTls tls;
     private RpcServer server;
 
@@ -93,6 +94,7 @@ class ControllerTlsTest {
                 Runnable::run);
         ProtocolInstaller echo = channel -> {
             clients.add(tls.namesOfClient(channel));
+            takenForControllers.addAll(tls.namesOfController(channel));
             channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
                 @Override
                 public void channelRead(ChannelHandlerContext ctx, Object message) {
@@ -214,6 +216,7 @@ class ControllerTlsTest {
             }
         }
         assertEquals(List.of(List.of("mqcontroller://c/operator/alice", "alice"), List.of()), clients);
+        assertEquals(List.of(), takenForControllers);
     }
 
     @Test

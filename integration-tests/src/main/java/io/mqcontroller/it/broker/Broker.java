@@ -102,12 +102,11 @@ public final class Broker implements AutoCloseable {
 
     public void start() {
         Path configuration = Folders.writeProperties(folder.resolve(name + ".conf"), keys);
-        Path home = folder.resolve("home-" + name);
         process = ManagedProcess.start(
                 name,
                 folder,
-                host.command(kind.command(product, version, home, jvmOptions, configuration)),
-                kind.environment(version, home, jvmOptions));
+                host.command(kind.command(product, version, home(), jvmOptions, configuration)),
+                kind.environment(version, home(), jvmOptions));
     }
 
     public String address() {
@@ -177,7 +176,7 @@ public final class Broker implements AutoCloseable {
     }
 
     private Optional<String> lastLogged(String text) {
-        Path log = ApacheCommand.log(folder.resolve("home-" + name));
+        Path log = ApacheCommand.log(home());
         try (Stream<String> lines = Files.exists(log) ? Files.lines(log) : Stream.of()) {
             return lines.filter(line -> line.contains(text)).reduce((earlier, later) -> later);
         } catch (IOException e) {
@@ -189,7 +188,7 @@ public final class Broker implements AutoCloseable {
     public String describe() {
         StringBuilder text = new StringBuilder("-- " + name + " " + address() + (isRunning() ? " running" : " down"));
         text.append(" id ").append(id()).append('\n');
-        Path log = ApacheCommand.log(folder.resolve("home-" + name));
+        Path log = ApacheCommand.log(home());
         if (Files.exists(log)) {
             try {
                 var lines = Files.readAllLines(log).stream()
@@ -202,6 +201,16 @@ public final class Broker implements AutoCloseable {
             }
         }
         return text.append(process == null ? "" : process.tail(20)).append('\n').toString();
+    }
+
+    /** Its {@code ROCKETMQ_HOME}, which also holds its log. */
+    public Path home() {
+        return folder.resolve("home-" + name);
+    }
+
+    /** The release of RocketMQ that it runs. */
+    public String release() {
+        return version;
     }
 
     /** The folder of everything that it keeps. */

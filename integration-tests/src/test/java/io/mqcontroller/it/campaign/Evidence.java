@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What is kept of a run that broke a promise: its story, and the logs and configurations of all processes. */
-final class Evidence {
+public final class Evidence {
     private static final List<String> KEPT = List.of(".log", ".conf", "epochFileCheckpoint", "brokerIdentity");
 
     private Evidence() {}
@@ -26,8 +26,8 @@ final class Evidence {
         }
     }
 
-    /** The processes still run, so files come and go meanwhile. */
-    private static void copy(Path from, Path to) throws IOException {
+    /** Copies the logs and configurations of a cluster. Its processes still run, so files come and go meanwhile. */
+    public static void copy(Path from, Path to) throws IOException {
         try {
             if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
                 try (Stream<Path> parts = Files.list(from)) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Finds in logs what no fault from outside may cause. Controllers and agents go on after most of their own mistakes, so a run can keep
  * all its promises over one.
  */
-final class InternalErrors {
+public final class InternalErrors {
     private static final Pattern SAID = Pattern.compile(
             " event=(task|election|request|answer|console|http_page)_failed|^Exception in thread \"mqagent");
     private static final Pattern MISTAKE = Pattern.compile(
@@ -27,7 +27,7 @@ final class InternalErrors {
     private InternalErrors() {}
 
     /** The first one of each log that the processes of a cluster's folder write. */
-    static List<String> in(Path folder) throws IOException {
+    public static List<String> in(Path folder) throws IOException {
         List<Path> logs = list(folder, "*.log");
         for (Path below : list(folder, "{controllers,home-*}")) {
             logs.addAll(list(below, "*.log"));

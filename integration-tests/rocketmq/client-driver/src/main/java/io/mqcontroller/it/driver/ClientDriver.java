@@ -2,6 +2,7 @@ package io.mqcontroller.it.driver;
 
 import io.mqcontroller.it.driver.admin.AdminCommand;
 import io.mqcontroller.it.driver.admin.TopicCommand;
+import io.mqcontroller.it.driver.queue.QueueCommand;
 import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
 import io.mqcontroller.it.driver.send.DirectCommand;
@@ -28,7 +29,7 @@ public final class ClientDriver {
 
     /**
      * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code press}, {@code direct}, {@code consume}, {@code
-     * read}, {@code fill}, {@code later}, {@code admin}, {@code errands}; then its own.
+     * read}, {@code fill}, {@code later}, {@code queue}, {@code admin}, {@code errands}; then its own.
      */
     public static void main(String[] args) {
         int exitCode = 0;
@@ -55,11 +56,12 @@ public final class ClientDriver {
             case "read" -> ReadCommand.run(rest);
             case "fill" -> FillCommand.run(rest);
             case "later" -> LaterCommand.run(rest);
+            case "queue" -> QueueCommand.run(rest);
             case "admin" -> AdminCommand.run();
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|produce|produce-ordinarily|press|direct|consume|read|fill|later|admin|errands ...");
+                        "usage: topic|produce|produce-ordinarily|press|direct|consume|read|fill|later|queue|admin|errands ...");
         }
     }
 }

@@ -1,0 +1,149 @@
+package io.mqcontroller.it.lifecycle;
+
+import static io.mqcontroller.it.lifecycle.OperatedGroup.WITHIN_SECONDS;
+import static io.mqcontroller.it.lifecycle.OperatedGroup.filesOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.campaign.Evidence;
+import io.mqcontroller.it.campaign.InternalErrors;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Carries out a {@link LifecyclePlan} on real processes. The steps and the logs of a failed run are kept. */
+final class LifecycleRun {
+    private final OperatedGroup group;
+    private final TestCluster cluster;
+    private final Applications applications;
+    private final GroupCheck check;
+    private final Mistakes mistakes;
+    private final StoreFiles backup;
+    private final List<String> journal = new ArrayList<>();
+    private Broker victim;
+    private boolean offsetsMayBeStale;
+
+    private LifecycleRun(OperatedGroup group) {
+        this.group = group;
+        cluster = group.cluster();
+        applications = new Applications(cluster);
+        check = new GroupCheck(group, applications);
+        mistakes = new Mistakes(group, applications, check);
+        backup = new StoreFiles(cluster.folder().resolve("backup"));
+    }
+
+    static void run(LifecyclePlan plan) throws IOException {
+        try (OperatedGroup group = new OperatedGroup()) {
+            LifecycleRun run = new LifecycleRun(group);
+            try {
+                run.play(plan);
+            } catch (AssertionError | IOException | RuntimeException e) {
+                throw run.failure(plan, e);
+            }
+        }
+    }
+
+    private void play(LifecyclePlan plan) throws IOException {
+        note("seed " + plan.seed() + ": a group of " + plan.replicas());
+        group.form(plan.replicas());
+        applications.setUp();
+        for (Step step : plan.steps()) {
+            note(step.toString());
+            take(step);
+        }
+        note("end");
+        assertEquals(List.of(), InternalErrors.in(cluster.folder()));
+    }
+
+    private void take(Step step) throws IOException {
+        switch (step.kind()) {
+            case CREATE_TOPIC -> step.topics().forEach(applications::create);
+            case DELETE_TOPIC -> step.topics().forEach(applications::delete);
+            case SEND -> step.topics().forEach(applications::send);
+            case CONSUME -> {
+                for (Topic topic : step.topics()) {
+                    applications.consume(topic);
+                }
+            }
+            case RESET_OFFSET -> step.topics().forEach(topic -> applications.resetOffset(topic, step.choice()));
+            case EXPIRE -> {
+                applications.fillFile();
+                group.expire();
+                applications.onExpiry();
+            }
+            case CHECK -> check.awaitOk();
+            case SWITCH_OVER -> {
+                group.awaitAllInSync();
+                group.switchOver(group.slaves().get(0));
+            }
+            case RESTART_CONTROLLER -> group.restartController();
+            case KILL_MASTER -> kill(cluster.master());
+            case KILL_SLAVE -> kill(group.slave(step.choice()));
+            case KILL_ALL -> {
+                victim = group.replicas().get(step.choice() % group.replicas().size());
+                offsetsMayBeStale = true;
+                group.killAll();
+            }
+            case BACK_UP -> {
+                Folders.delete(backup.root());
+                group.snapshot(group.slave(step.choice()), backup);
+            }
+            case EMPTY_STORE -> filesOf(victim).emptyExceptIdentity();
+            case LOSE_COMMIT_LOG -> filesOf(victim).deleteCommitLog();
+            case RESTORE -> filesOf(victim).restoreFrom(backup);
+            case START_FIRST -> {
+                group.start(victim);
+                cluster.awaitGroup(
+                        "the first broker is back", WITHIN_SECONDS, view -> OperatedGroup.isAlive(victim, view));
+            }
+            case START -> startStopped();
+            case REMOVE -> group.remove(victim);
+            case ADD -> group.start(group.newBroker());
+            case START_RESIZED -> mistakes.startResized(victim, step.choice());
+            case START_AT_LAST_FILE -> mistakes.startAtLastFile(victim);
+            case RENAME -> mistakes.rename();
+            case CLONE -> mistakes.cloneStore(group.slave(step.choice()));
+        }
+    }
+
+    private void kill(Broker broker) {
+        victim = broker;
+        group.kill(broker);
+    }
+
+    private void startStopped() throws IOException {
+        group.startStopped();
+        if (offsetsMayBeStale) {
+            group.awaitAllInSync();
+            applications.commitAgain();
+            offsetsMayBeStale = false;
+        }
+    }
+
+    /** With the time of day, as in the logs of the processes. */
+    private void note(String text) {
+        String line = LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS) + " " + text;
+        journal.add(line);
+        System.out.println("LIFECYCLE " + line);
+    }
+
+    private AssertionError failure(LifecyclePlan plan, Throwable cause) throws IOException {
+        Path kept = Checkout.root().resolve("integration-tests/target/lifecycle/" + plan.seed());
+        Folders.delete(kept);
+        Files.createDirectories(kept);
+        Files.writeString(kept.resolve("outcome.txt"), String.join("\n", journal) + "\n" + cause + "\n");
+        Evidence.copy(cluster.folder(), kept);
+        return new AssertionError(
+                "-Dlifecycle.seed=" + plan.seed() + " failed at " + journal.get(journal.size() - 1)
+                        + "; its steps and logs are in " + kept,
+                cause);
+    }
+}

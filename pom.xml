@@ -5,7 +5,7 @@
 
   <groupId>io.mqcontroller</groupId>
   <artifactId>mqcontroller</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>mqcontroller</name>
   <description>A controller for RocketMQ broker groups: its own Raft, fast failover, nothing lost.</description>
@@ -110,6 +110,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>9.2.0</version></plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.14</version></plugin>
         <plugin><groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version></plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version></plugin>
@@ -163,6 +164,28 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <!-- The launchers and the archive find jars by wildcards, which would match those of another version too. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes><include>mqcontroller-*</include><include>lib/*.jar</include><include>dist/*.jar</include></includes>
+                  <excludes><exclude>*-${project.version}*</exclude></excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

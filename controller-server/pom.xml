@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.mqcontroller</groupId>
     <artifactId>mqcontroller</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>mqcontroller-server</artifactId>
   <name>controller-server</name>
@@ -55,6 +55,20 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <!-- For version.properties. -->
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <configuration>
+          <failOnNoGitDirectory>false</failOnNoGitDirectory>
+          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+          <abbrevLength>8</abbrevLength>
+          <includeOnlyProperties><includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty></includeOnlyProperties>
+        </configuration>
+        <executions>
+          <execution><goals><goal>revision</goal></goals></execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.mqcontroller</groupId>
     <artifactId>mqcontroller</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mqcontroller-image</artifactId>
@@ -48,7 +48,7 @@
             <configuration>
               <exportAntProperties>true</exportAntProperties>
               <target>
-                <!-- The tag of 0.1.0-SNAPSHOT is 0.1.0, as in conf. -->
+                <!-- The tag has no -SNAPSHOT, as in conf. -->
                 <loadresource property="image.tag">
                   <string value="${project.version}"/>
                   <filterchain><tokenfilter><replacestring from="-SNAPSHOT" to=""/></tokenfilter></filterchain>

@@ -5,7 +5,7 @@
 name: mqcontroller
 
 x-controller: &controller
-  image: &image mqcontroller:${MQCONTROLLER_VERSION:-0.1.0}
+  image: &image mqcontroller:${MQCONTROLLER_VERSION:-0.3.0}
   # No registry has it. What another one calls mqcontroller is not this.
   pull_policy: never
   restart: on-failure

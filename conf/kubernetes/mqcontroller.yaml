@@ -68,7 +68,7 @@ spec:
         fsGroup: 10001
       containers:
         - name: mqcontroller
-          image: mqcontroller:0.1.0
+          image: mqcontroller:0.3.0
           # SIGTERM hands leadership on before the process ends; exec lets it reach the JVM.
           command: ["/bin/sh", "-c", "exec env MQCONTROLLER_CONTROLLERDLEGERSELFID=n${HOSTNAME##*-} /opt/mqcontroller/bin/mqcontroller -c /etc/mqcontroller/controller.conf"]
           ports:

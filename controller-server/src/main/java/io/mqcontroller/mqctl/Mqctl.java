@@ -108,7 +108,9 @@ public final class Mqctl implements Runnable {
     static final class Versions implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"mqctl " + Version.current() + ", Java " + Runtime.version()};
+            return new String[] {
+                "mqctl " + Version.current() + ", Java " + Runtime.version() + ", commit " + Version.commit()
+            };
         }
     }
 

@@ -168,7 +168,10 @@ class LauncherIT {
     void versionAndHelpArePrinted() {
         ManagedProcess version = run(Product.underTest().controller().toString(), "--version");
         assertEquals(0, version.awaitExit(30));
-        assertTrue(version.lines().get(0).matches("mqcontroller \\d+\\.\\d+.*Java.*"), version.lines()::toString);
+        String commit = Files.isDirectory(Checkout.root().resolve(".git")) ? "[0-9a-f]{8}" : "\\w+";
+        assertTrue(
+                version.lines().get(0).matches("mqcontroller \\d+\\.\\d+.*Java.*, commit " + commit),
+                version.lines()::toString);
 
         ManagedProcess help = run(Product.underTest().controller().toString(), "--help");
         assertEquals(0, help.awaitExit(30));

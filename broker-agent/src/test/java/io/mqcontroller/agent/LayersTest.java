@@ -86,6 +86,7 @@ class LayersTest {
                         ".forwarding",
                         ".fencing",
                         ".replication",
+                        ".compaction",
                         ".queues",
                         ".comparison",
                         ".log",

@@ -41,6 +41,8 @@ public final class CompatibilityTable {
     private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
     private static final String HA_CONNECTION = "store/ha/autoswitch/AutoSwitchHAConnection";
     private static final String STORE_CONFIG = "store/config/MessageStoreConfig";
+    private static final String COMPACTION_LOGS = "store/kv/CompactionStore";
+    private static final String COMPACTION_LOG = "store/kv/CompactionLog";
     private static final String TIMER = "store/timer/TimerMessageStore";
     private static final String BROKER = "broker/BrokerController";
     private static final String POP_BUFFER = "broker/processor/PopBufferMergeService";
@@ -89,6 +91,13 @@ public final class CompatibilityTable {
                 "broker/transaction/queue/TransactionalMessageServiceImpl",
                 "transactionalOpBatchService",
                 type("common/ServiceThread")),
+
+        COMPACTION_STORE(STORE, "compactionStore", type(COMPACTION_LOGS)),
+        COMPACTION_SERVICE(STORE, "compactionService", type("store/kv/CompactionService")),
+        COMPACTION_STORE_OF_SERVICE("store/kv/CompactionService", "compactionStore", type(COMPACTION_LOGS)),
+        COMPACTION_STATE(COMPACTION_LOG, "state", "Ljava/util/concurrent/atomic/AtomicReference;"),
+        LOAD_COMPACTION_LOG(COMPACTION_LOG, "initLogAndCq", "(Z)V"),
+        COMPACT(COMPACTION_LOG, "doCompaction", "()V"),
 
         REMOVE_OFFSETS(OFFSETS, "removeConsumerOffset", "(Ljava/lang/String;)V"),
         PENDING_RESETS(OFFSETS, "resetOffsetTable", "Ljava/util/concurrent/ConcurrentMap;"),
@@ -155,6 +164,9 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/ha/autoswitch/EpochFileCache", "appendEntry"),
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
                     overrides(ROCKETMQ + STORE_CONFIG, "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently"),
+                    overrides(
+                            ROCKETMQ + COMPACTION_LOGS,
+                            "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
@@ -262,6 +274,10 @@ public final class CompatibilityTable {
             mentions("broker/processor/AdminBrokerProcessor", "the runtime value", "brokerActive"),
             mentions(STORE_CONFIG, "the key", "mappedFileSizeCommitLog"),
             mentions(STORE, "the runtime value", "commitLogMinOffset"),
+            mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
+            mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
+            constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
+            constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),

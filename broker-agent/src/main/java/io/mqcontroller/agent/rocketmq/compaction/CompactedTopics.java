@@ -1,0 +1,68 @@
+package io.mqcontroller.agent.rocketmq.compaction;
+
+import io.mqcontroller.agent.rocketmq.compat.CompactionInternals;
+import io.mqcontroller.agent.rocketmq.queues.QueueHost;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.io.IOException;
+import java.util.Optional;
+import org.apache.rocketmq.store.DefaultMessageStore;
+
+/** Replicates the compacted topics of a store. Role changes come from one thread. */
+public final class CompactedTopics {
+    private final DefaultMessageStore store;
+    private final QueueHost host;
+    private final AgentCompactionStore logs;
+    /** Null unless the store is slave. */
+    private volatile CompactionFollower follower;
+
+    CompactedTopics(DefaultMessageStore store, QueueHost host, AgentCompactionStore logs) {
+        this.store = store;
+        this.host = host;
+        this.logs = logs;
+    }
+
+    /** To be called before the store is loaded. */
+    public static void addTo(DefaultMessageStore store, QueueHost host) {
+        if (store.getMessageStoreConfig().isEnableCompaction()) {
+            CompactionInternals.replaceStore(store, new AgentCompactionStore(store, host));
+        }
+    }
+
+    /** Empty with {@code enableCompaction=false}: RocketMQ then serves a compacted topic like any other. */
+    public static Optional<CompactedTopics> of(DefaultMessageStore store) {
+        return CompactionInternals.storeOf(store) instanceof AgentCompactionStore logs
+                ? Optional.of(logs.replication())
+                : Optional.empty();
+    }
+
+    /** Stops following a master. Does not block. */
+    public void leaveRole() {
+        CompactionFollower before = follower;
+        follower = null;
+        if (before != null) {
+            before.end();
+        }
+    }
+
+    /** To be called when the whole commit log is dispatched, and before the first write. */
+    public void lead() throws IOException {
+        logs.truncateToQueues();
+    }
+
+    /** To be called when the consume queues follow this master. */
+    public void follow(String masterAddress) {
+        ReplicatedQueues queues = ReplicatedQueues.of(store);
+        follower = new CompactionFollower(
+                logs,
+                id -> new MasterPulls(store, host, masterAddress, id),
+                () -> queues.problem().isEmpty(),
+                store::isShutdown);
+        BrokerAgent.daemons("mqagent-copy-compacted").newThread(follower).start();
+    }
+
+    /** Why consumers of a compacted topic might get other messages from this slave than from its master. */
+    public Optional<String> problem() {
+        return Optional.ofNullable(follower).flatMap(CompactionFollower::problem);
+    }
+}

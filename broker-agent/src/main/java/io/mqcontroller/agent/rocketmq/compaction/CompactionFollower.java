@@ -1,0 +1,154 @@
+package io.mqcontroller.agent.rocketmq.compaction;
+
+import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+
+/**
+ * Compares a slave's compaction logs with those of one master, and copies the logs that differ. It compares each log once, and again only
+ * when the log disagrees with its consume queue.
+ */
+final class CompactionFollower implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final long PERIOD_MS = 500;
+    private static final long NOT_READY_MS = 20;
+    private static final long MAX_RETRY_MS = 30_000;
+
+    private final AgentCompactionStore logs;
+    private final Function<QueueId, MessageSource> master;
+    private final BooleanSupplier queuesAreEqual;
+    private final BooleanSupplier storeIsClosed;
+    /** The state in which each log was found to equal the master's. */
+    private final Map<QueueId, LogState> accepted = new ConcurrentHashMap<>();
+
+    private final Map<QueueId, String> copying = new ConcurrentHashMap<>();
+    private final Semaphore wakeUps = new Semaphore(0);
+    private volatile boolean compared;
+    private volatile boolean ended;
+
+    CompactionFollower(
+            AgentCompactionStore logs,
+            Function<QueueId, MessageSource> master,
+            BooleanSupplier queuesAreEqual,
+            BooleanSupplier storeIsClosed) {
+        this.logs = logs;
+        this.master = master;
+        this.queuesAreEqual = queuesAreEqual;
+        this.storeIsClosed = storeIsClosed;
+    }
+
+    /** Reads the logs as they are now, so a fault counts before the next round has found it. */
+    Optional<String> problem() {
+        for (QueueId id : logs.configured()) {
+            LogState state = logs.queue(id).state();
+            String copy = copying.get(id);
+            if (copy != null
+                    || !compared
+                    || !(state.fault() == LogState.Fault.NONE || state.equals(accepted.get(id)))) {
+                return Optional.of("its compaction log of " + id + " "
+                        + (copy == null ? "has not been compared with the master's yet" : copy));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** No log is replaced after this call, unless its replacement is under way. */
+    void end() {
+        ended = true;
+        wakeUps.release();
+    }
+
+    private boolean isEnded() {
+        return ended || storeIsClosed.getAsBoolean();
+    }
+
+    @Override
+    public void run() {
+        long retryMs = PERIOD_MS;
+        while (!isEnded()) {
+            long pauseMs = NOT_READY_MS;
+            if (queuesAreEqual.getAsBoolean()) {
+                // A copy that fails near its end must not keep both brokers busy.
+                retryMs = round() ? PERIOD_MS : Math.min(MAX_RETRY_MS, 2 * retryMs);
+                pauseMs = retryMs;
+            }
+            try {
+                wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    /** Returns false if a copy has failed. */
+    private boolean round() {
+        List<QueueId> ids = logs.configured();
+        Set<QueueId> existing = new HashSet<>(ids);
+        accepted.keySet().retainAll(existing);
+        copying.keySet().retainAll(existing);
+        boolean succeeded = true;
+        for (QueueId id : ids) {
+            try {
+                follow(id);
+            } catch (IOException | RuntimeException | InternalError e) {
+                succeeded &= !onFailure(id, e);
+            }
+        }
+        compared = true;
+        return succeeded;
+    }
+
+    private void follow(QueueId id) throws IOException {
+        CompactedQueue queue = logs.queue(id);
+        LogState state = queue.state();
+        LogState before = accepted.get(id);
+        if (before != null && (state.fault() == LogState.Fault.NONE || state.equals(before))) {
+            return;
+        }
+        MessageSource theirs = (from, maxMessages) -> {
+            if (isEnded()) {
+                throw new IOException("the master is no longer followed");
+            }
+            return master.apply(id).read(from, maxMessages);
+        };
+        accepted.remove(id);
+        queue.verifyAgainst(theirs);
+        state = queue.state();
+        if (state.needsCopy(theirs.read(0, 1).end())) {
+            copying.putIfAbsent(id, "is being copied from the master");
+            queue.copyFrom(theirs, this::isEnded);
+            logs.noteOwner(id);
+            state = queue.state();
+            // Otherwise the next round decides.
+            if (state.fault() == LogState.Fault.NONE) {
+                accepted.put(id, state);
+            }
+        } else {
+            accepted.put(id, state);
+        }
+        copying.remove(id);
+    }
+
+    /** A master that does not respond changes nothing about a log without a fault. Returns whether the log needs the master. */
+    private boolean onFailure(QueueId id, Throwable cause) {
+        if (isEnded() || (!copying.containsKey(id) && logs.queue(id).state().fault() == LogState.Fault.NONE)) {
+            return false;
+        }
+        String text = "cannot be copied: " + cause.getMessage();
+        if (!text.equals(copying.put(id, text))) {
+            LOG.warn("agent: the compaction log of " + id + " " + text, cause);
+        }
+        return true;
+    }
+}

@@ -94,18 +94,20 @@ final class AgentAssembly {
         config = AgentConfig.of(host(), properties);
         services = new MasterServices(broker, writes);
         virtualIp = new VirtualIp(broker, ownAddress, config.masterAddress(), permit);
-        smallFiles = new SmallFileSync(new SyncedCopies(StoreFiles.of(properties)), housekeeping);
+        SyncedCopies files = new SyncedCopies(StoreFiles.of(properties));
+        smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
         forwarding = new ClientForwarding(
                 ProxyForwarder.of(broker.getNettyClientConfig()),
                 new ClientForwarding.Masters(writes::mayBegin, ownAddress, this::otherMaster),
                 config.relaySendsAtStopMs());
+        tables = new BrokerTables(
+                broker, files, this::isMaster, () -> ReplicatedQueues.of(store).compareNow());
         replication = new ConfirmedHaService(
                 this::checkSlavesSoon,
                 master -> new ReplicaLog(client(), GroupIdentity.of(names), master, REPLICA_LOG_TIMEOUT_MS),
-                this::isInSyncStateSet);
-        tables = new BrokerTables(
-                broker, this::isMaster, () -> ReplicatedQueues.of(store).compareNow());
+                this::isInSyncStateSet,
+                tables.topicGuard());
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         roles = new StoreRoleSwitch(
                 store, replication, new BrokerRoleSteps(broker, writes, services, tables, virtualIp, smallFiles));
@@ -197,8 +199,12 @@ final class AgentAssembly {
     }
 
     List<PutMessageHook> putMessageHooks() {
+        // The topic first: a sync must not come between the check of the permit and the append.
         return List.of(
-                new PermitHook(writes, health, services::areRunning), new SentBackHook(writes), admission.bornHosts());
+                tables.topicHook(),
+                new PermitHook(writes, health, services::areRunning),
+                new SentBackHook(writes),
+                admission.bornHosts());
     }
 
     /** Needs RocketMQ's own processors to be registered. */

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
+import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -52,6 +53,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final WritesInProgress writes;
     private final ClientForwarding forwarding;
     private final PeerClient peers;
+    private final UnfitNotice unfitNotice = new UnfitNotice(System.out::println);
     private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
             RocketMqRelease.running().toString(),
             RocketMqRelease.running().warning().orElse("")));
@@ -215,16 +217,21 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public Optional<String> probe() {
+        Optional<String> problem = problem();
+        unfitNotice.update(problem, System.nanoTime());
+        return problem;
+    }
+
+    private Optional<String> problem() {
         SlaveRole following = roles.following();
-        // First: the metadata waits for the log, so it lags for the same cause.
-        if (following != null && replication.logProblem().isPresent()) {
-            return replication.logProblem();
+        // In the order of cause and effect: the log needs access to the master, and the metadata waits for the log.
+        Optional<String> lag =
+                tables.accessProblem().or(replication::logProblem).or(tables::problem);
+        if (following != null && lag.isPresent()) {
+            return lag;
         }
-        if (following != null && !tables.complete()) {
-            return Optional.of(
-                    "its topic and subscription tables are behind those of the master, or its consumer offsets");
-        }
-        Optional<String> queueProblem = queues.problem();
+        Optional<String> queueProblem =
+                queues.problem().or(() -> CompactedTopics.of(store).flatMap(CompactedTopics::problem));
         if (following != null && queueProblem.isPresent()) {
             return queueProblem;
         }

@@ -2,46 +2,61 @@ package io.mqcontroller.agent.store;
 
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Synced copies of the small files without which a broker does not start. RocketMQ overwrites such a file and its backup one after
- * the other and syncs neither, so a power cut may leave both empty.
+ * the other, and older releases sync neither, so a power cut may leave both empty. For any thread.
  */
 public final class SyncedCopies {
     /** A copy that is older than this was made before the store was used without the agent. */
     private static final Duration NOT_OLDER_BY = Duration.ofMinutes(10);
 
     private final Map<Path, SmallFile> files;
-    private final Map<Path, FileTime> copied = new HashMap<>();
+    private final Map<Path, FileTime> copied = new ConcurrentHashMap<>();
 
     public SyncedCopies(StoreFiles store) {
         files = StoreCheck.neededFiles(store);
     }
 
-    /** Copies what has changed since the last call. Blocks for as long as the disk takes; one thread at a time. */
+    /** Copies what has changed since the last call. Blocks for as long as the disk takes. */
     public void update() throws IOException {
         for (Map.Entry<Path, SmallFile> entry : files.entrySet()) {
             Path file = entry.getKey();
-            if (!Files.isRegularFile(file)) {
-                continue;
-            }
-            FileTime modified = Files.getLastModifiedTime(file);
-            if (modified.equals(copied.get(file))) {
-                continue;
-            }
-            byte[] content = Files.readAllBytes(file);
-            // Otherwise it is being written now, and the next call copies it.
-            if (entry.getValue().isWhole(content)) {
-                StoreRepair.replace(copyOf(file), content);
-                copied.put(file, modified);
+            // A file that is not intact is being written now, and the next call copies it.
+            if (Files.isRegularFile(file) && !Files.getLastModifiedTime(file).equals(copied.get(file))) {
+                copy(file, entry.getValue());
             }
         }
+    }
+
+    /** Returns when a table that is not being written would survive a power cut. A table in RocksDB has no file. */
+    public void sync(Path table) throws IOException {
+        if (Files.isRegularFile(table) && !copy(table, SmallFile.TABLE)) {
+            throw new IOException(table + " is incomplete; check the disk");
+        }
+    }
+
+    /** Returns whether the file was intact. The lock keeps an older content from replacing a newer copy. */
+    private synchronized boolean copy(Path file, SmallFile kind) throws IOException {
+        FileTime modified = Files.getLastModifiedTime(file);
+        byte[] content = Files.readAllBytes(file);
+        if (!kind.isWhole(content)) {
+            return false;
+        }
+        // Otherwise a power cut could bring an older intact content back, and the start would ignore the copy.
+        try (FileChannel original = FileChannel.open(file)) {
+            original.force(true);
+        }
+        StoreRepair.replace(copyOf(file), content);
+        copied.put(file, modified);
+        return true;
     }
 
     static Path copyOf(Path file) {

@@ -14,6 +14,9 @@ import java.util.Map;
  * @param groups version of the table of subscription groups
  */
 public record ChangesReply(OffsetChanges.Page offsets, String topics, String groups, long handOver) {
+    /** Marks the key of a pending reset among the offsets. No topic's name has a space. */
+    public static final String RESET_PREFIX = "reset ";
+
     public byte[] toBytes() {
         TableChangesReply.Builder reply = TableChangesReply.newBuilder()
                 .setHistory(offsets.revision().history())
@@ -23,9 +26,10 @@ public record ChangesReply(OffsetChanges.Page offsets, String topics, String gro
                 .setGroups(groups)
                 .setHandOver(handOver);
         offsets.changed().forEach((key, queues) -> {
-            ConsumerOffsets.Builder one = ConsumerOffsets.newBuilder().setTopicAtGroup(key);
+            ConsumerOffsets.Builder one = key.startsWith(RESET_PREFIX)
+                    ? reply.addResetsBuilder().setTopicAtGroup(key.substring(RESET_PREFIX.length()))
+                    : reply.addOffsetsBuilder().setTopicAtGroup(key);
             queues.forEach((queue, offset) -> one.addQueues(queue).addOffsets(offset));
-            reply.addOffsets(one);
         });
         return reply.build().toByteArray();
     }
@@ -36,6 +40,7 @@ public record ChangesReply(OffsetChanges.Page offsets, String topics, String gro
             TableChangesReply reply = TableChangesReply.parseFrom(bytes);
             Map<String, Map<Integer, Long>> changed = new LinkedHashMap<>();
             reply.getOffsetsList().forEach(one -> changed.put(one.getTopicAtGroup(), queues(one)));
+            reply.getResetsList().forEach(one -> changed.put(RESET_PREFIX + one.getTopicAtGroup(), queues(one)));
             return new ChangesReply(
                     new OffsetChanges.Page(
                             new Revision(reply.getHistory(), reply.getRevision()), changed, reply.getComplete()),

@@ -4,9 +4,11 @@ import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
 
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
 
 /**
  * Finds torn messages in what a slave copies over one connection: those at which a start would cut the log, and those that lack the end of
@@ -15,12 +17,18 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 public final class CopyCheck {
     private final DefaultMessageStore store;
     private final LogRanges log;
+    private final Consumer<DispatchRequest> received;
     private long next;
     /** Batches end anywhere, though mostly where a message does. */
     private boolean messageBeginsAtNext;
 
-    /** Looks at nothing that the log holds already. */
-    public CopyCheck(DefaultMessageStore store) {
+    /**
+     * Looks at nothing that the log holds already.
+     *
+     * @param received gets each checked message
+     */
+    public CopyCheck(DefaultMessageStore store, Consumer<DispatchRequest> received) {
+        this.received = received;
         this.store = store;
         log = new LogRanges(store);
         next = log.end();
@@ -61,7 +69,7 @@ public final class CopyCheck {
 
     private boolean isReadable() {
         boolean checksBody = store.getMessageStoreConfig().isCheckCRCOnRecover();
-        return LogTail.sizeAt(store.getCommitLog(), next, checksBody) != LogTail.Reader.UNREADABLE;
+        return LogTail.sizeAt(store.getCommitLog(), next, checksBody, received) != LogTail.Reader.UNREADABLE;
     }
 
     /**

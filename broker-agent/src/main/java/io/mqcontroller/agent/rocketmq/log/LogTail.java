@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.log;
 
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.apache.rocketmq.store.CommitLog;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
@@ -65,6 +66,11 @@ public final class LogTail {
     }
 
     static long sizeAt(CommitLog log, long offset, boolean checksBody) {
+        return sizeAt(log, offset, checksBody, message -> {});
+    }
+
+    /** @param found gets the message, if there is an intact one */
+    static long sizeAt(CommitLog log, long offset, boolean checksBody, Consumer<DispatchRequest> found) {
         SelectMappedBufferResult part = log.getData(offset);
         if (part == null) {
             return Reader.UNREADABLE;
@@ -72,6 +78,9 @@ public final class LogTail {
         try {
             ByteBuffer bytes = part.getByteBuffer();
             DispatchRequest message = log.checkMessageAndReturnSize(bytes, checksBody, false);
+            if (message.isSuccess() && message.getMsgSize() > 0) {
+                found.accept(message);
+            }
             return message.isSuccess() ? message.getMsgSize() : Reader.UNREADABLE;
         } catch (InternalError noPage) {
             return Reader.UNREADABLE;

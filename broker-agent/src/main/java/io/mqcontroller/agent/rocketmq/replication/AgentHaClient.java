@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
+import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -40,6 +41,7 @@ class AgentHaClient extends WakeableHaClient {
     private final SlaveLogPreparation preparation;
     private final StoreReserve reserve;
     private final BooleanSupplier inSyncStateSet;
+    private final TopicGuard topics;
     private HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
@@ -55,13 +57,15 @@ class AgentHaClient extends WakeableHaClient {
             EpochFile epochs,
             Long brokerId,
             SlaveLogPreparation preparation,
-            BooleanSupplier inSyncStateSet)
+            BooleanSupplier inSyncStateSet,
+            TopicGuard topics)
             throws IOException {
         super(service, store, epochs, brokerId);
         this.store = store;
         this.epochs = epochs;
         this.preparation = preparation;
         this.inSyncStateSet = inSyncStateSet;
+        this.topics = topics;
         reserve = new StoreReserve(store);
     }
 
@@ -123,7 +127,7 @@ class AgentHaClient extends WakeableHaClient {
             StoreTruncation.cut(store, torn.getAsLong());
             stayConnected();
         }
-        return torn.isEmpty();
+        return torn.isEmpty() && topics.awaitTopics();
     }
 
     private void stayConnected() {
@@ -171,7 +175,7 @@ class AgentHaClient extends WakeableHaClient {
             }
             // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
             epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
-            copied = Optional.of(new CopyCheck(store));
+            copied = Optional.of(new CopyCheck(store, topics::onReceived));
             StoreInternals.forgetReceivedEpoch(this);
             StoreInternals.makeReportDue(this);
         }

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private volatile Set<Long> members = Set.of();
     private final Function<String, MasterLog> replicaLogs;
     private final BooleanSupplier inSyncStateSet;
+    private final TopicGuard topics;
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
 
@@ -48,10 +50,19 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
      * @param inSyncStateSet whether this broker is, as far as it knows; must not block
      */
     public ConfirmedHaService(
-            Runnable progressed, Function<String, MasterLog> replicaLogs, BooleanSupplier inSyncStateSet) {
+            Runnable progressed,
+            Function<String, MasterLog> replicaLogs,
+            BooleanSupplier inSyncStateSet,
+            TopicGuard topics) {
+        this.topics = topics;
         this.inSyncStateSet = inSyncStateSet;
         this.progressed = progressed;
         this.replicaLogs = replicaLogs;
+    }
+
+    /** For a store without a broker, whose topics are not replicated. */
+    ConfirmedHaService(Runnable progressed, Function<String, MasterLog> replicaLogs, BooleanSupplier inSyncStateSet) {
+        this(progressed, replicaLogs, inSyncStateSet, new TopicGuard(topic -> true, topics -> true));
     }
 
     @Override
@@ -124,7 +135,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
                 StoreInternals.replaceClient(
                         this,
                         new AgentHaClient(
-                                this, getDefaultMessageStore(), epochs, slaveId, preparation, inSyncStateSet));
+                                this, getDefaultMessageStore(), epochs, slaveId, preparation, inSyncStateSet, topics));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -58,16 +58,18 @@ final class ChangesServer implements NettyRequestProcessor {
             AtomicBoolean answered) {}
 
     /** @param thread on which tables are compared and answers made */
-    ChangesServer(BrokerController broker, BooleanSupplier leads, ScheduledExecutorService thread) {
+    ChangesServer(
+            BrokerController broker,
+            OffsetTable table,
+            ConfigTables config,
+            BooleanSupplier leads,
+            ScheduledExecutorService thread) {
         this.broker = broker;
         this.leads = leads;
         this.thread = thread;
-        offsets = new OffsetChanges(
-                () -> OffsetViews.effective(broker.getConsumerOffsetManager()),
-                () -> ThreadLocalRandom.current().nextLong(),
-                MAX_PAGE_BYTES,
-                MAX_GONE);
-        config = new ConfigTables(broker);
+        offsets =
+                new OffsetChanges(table::read, () -> ThreadLocalRandom.current().nextLong(), MAX_PAGE_BYTES, MAX_GONE);
+        this.config = config;
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -14,7 +15,6 @@ import org.apache.rocketmq.broker.topic.TopicQueueMappingManager;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.topic.TopicValidator;
-import org.apache.rocketmq.common.utils.QueueTypeUtils;
 import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.body.SubscriptionGroupWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
@@ -26,9 +26,11 @@ import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerialize
  */
 final class ConfigTables {
     private final BrokerController broker;
+    private final DurableTopics durable;
 
-    ConfigTables(BrokerController broker) {
+    ConfigTables(BrokerController broker, DurableTopics durable) {
         this.broker = broker;
+        this.durable = durable;
     }
 
     /** The version of the topics, for the comparison with the master's. */
@@ -64,7 +66,7 @@ final class ConfigTables {
         }
     }
 
-    void takeTopics(TopicConfigAndMappingSerializeWrapper theirs) {
+    void takeTopics(TopicConfigAndMappingSerializeWrapper theirs) throws IOException {
         TopicConfigManager topics = broker.getTopicConfigManager();
         if (!topics.getDataVersion().equals(theirs.getDataVersion())) {
             makeAlike(
@@ -73,6 +75,7 @@ final class ConfigTables {
                     topic -> StoreInternals.putTopic(topics, topic),
                     TopicValidator::isSystemTopic,
                     topics::deleteTopicConfig);
+            durable.sync();
             topics.getDataVersion().assignNewOne(theirs.getDataVersion());
             topics.persist();
         }
@@ -89,16 +92,11 @@ final class ConfigTables {
         }
     }
 
-    /** Leaves the version as it is, so the whole table is still copied. */
+    /** Leaves the version different from the master's, so the whole table is still copied. The caller syncs the topic. */
     void takeTopic(TopicConfig theirs) {
         TopicConfigManager topics = broker.getTopicConfigManager();
-        TopicConfig ours = topics.selectTopicConfig(theirs.getTopicName());
-        if (!theirs.equals(ours)) {
+        if (!theirs.equals(topics.selectTopicConfig(theirs.getTopicName()))) {
             StoreInternals.putTopic(topics, theirs);
-            // RocketMQ loads a queue by the type that the stored table has.
-            if (QueueTypeUtils.getCQType(Optional.ofNullable(ours)) != QueueTypeUtils.getCQType(Optional.of(theirs))) {
-                topics.persist();
-            }
         }
     }
 
@@ -108,7 +106,7 @@ final class ConfigTables {
             makeAlike(
                     groups.getSubscriptionGroupTable(),
                     theirs.getSubscriptionGroupTable(),
-                    group -> StoreInternals.putGroup(groups, group),
+                    group -> ConfigStorage.put(groups, group),
                     MixAll::isSysConsumerGroup,
                     groups::deleteSubscriptionGroupConfig);
             groups.getDataVersion().assignNewOne(theirs.getDataVersion());

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.CommandCustomHeader;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -29,9 +30,9 @@ record MasterClient(BrokerController broker, String address) {
                 .getMaxOffset();
     }
 
-    byte[] bodyOf(RemotingCommand response) {
+    byte[] bodyOf(RemotingCommand response) throws MQBrokerException {
         if (response.getCode() != ResponseCode.SUCCESS) {
-            throw new IllegalStateException(address + " answered " + response.getCode() + " " + response.getRemark());
+            throw new MQBrokerException(response.getCode(), response.getRemark(), address);
         }
         return response.getBody();
     }

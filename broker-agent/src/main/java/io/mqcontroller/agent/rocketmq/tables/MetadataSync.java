@@ -8,6 +8,7 @@ import io.mqcontroller.agent.tables.OffsetChanges;
 import io.mqcontroller.agent.tables.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.broker.offset.LmqConsumerOffsetManager;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ final class MetadataSync implements Runnable {
     private final OptionalTables optional;
     private final LogBarrier barrier;
     private final TopicRefresh topics;
+    private final SyncFailures failures;
     private final Supplier<BooleanSupplier> compareQueues;
     /** Counts the calls of {@link #fetchAllOffsetsAgain}. */
     private final AtomicLong rewinds = new AtomicLong();
@@ -77,10 +80,7 @@ final class MetadataSync implements Runnable {
 
     /** Takes the offsets of a master without an agent; null: no new ones were read. */
     private Throttle.Task takeFetched;
-    /**
-     * Which pairs of topic and group the master has, while it tells of all; null: it tells of changes. A master without
-     * any pairs has lost them, and the table here is the better copy.
-     */
+    /** Which pairs of topic and group the master has, while it tells of all; null: it tells of changes. */
     private Set<String> pairs;
 
     private boolean caughtUp;
@@ -89,15 +89,21 @@ final class MetadataSync implements Runnable {
     private volatile boolean answered;
     private volatile boolean ended;
 
-    MetadataSync(BrokerController broker, String address, Supplier<BooleanSupplier> compareQueues) {
+    MetadataSync(
+            BrokerController broker,
+            String address,
+            OffsetTable offsets,
+            DurableTopics durable,
+            Supplier<BooleanSupplier> compareQueues) {
         this.broker = broker;
         this.compareQueues = compareQueues;
         master = new MasterClient(broker, address);
-        offsets = new OffsetTable(broker.getConsumerOffsetManager());
-        config = new ConfigTables(broker);
+        this.offsets = offsets;
+        failures = new SyncFailures(address);
+        config = new ConfigTables(broker, durable);
         progress = new ProgressTables(broker);
         optional = new OptionalTables(broker, master, progress, this::change);
-        topics = new TopicRefresh(master, this::takeTopic);
+        topics = new TopicRefresh(master, this::takeTopic, durable::sync);
         barrier = new LogBarrier(master::logEnd, this::copiedEnd, ASK_PERIOD_MS);
     }
 
@@ -121,8 +127,18 @@ final class MetadataSync implements Runnable {
         topics.close();
     }
 
-    void refreshTopic(String topic, long position) {
-        topics.refresh(topic, position);
+    /** Whether the master has metadata that would be missed here. */
+    boolean isBehind() {
+        return !complete || failures.isOutdated() || topics.hasMissed();
+    }
+
+    Optional<SyncFailures.Cause> failure() {
+        return failures.cause();
+    }
+
+    /** See {@link TopicRefresh#refresh}. */
+    boolean refreshTopics(Set<String> names, long position) {
+        return topics.refresh(names, position, broker.getMessageStore().getMaxPhyOffset());
     }
 
     private synchronized void takeTopic(TopicConfig topic) {
@@ -151,15 +167,24 @@ final class MetadataSync implements Runnable {
                     fetch();
                 }
                 answered = true;
+                failures.onSuccess();
                 say("");
             } catch (InterruptedException e) {
                 return;
             } catch (Exception | LinkageError e) {
                 answered = false;
+                failures.onFailure(e, System.currentTimeMillis(), replicatedAtWallMs());
                 say("the tables of " + master.address() + " could not be copied: " + e);
                 rest();
             }
         }
+    }
+
+    private long replicatedAtWallMs() {
+        HAClient copying = broker.getMessageStore().getHaService().getHAClient();
+        return copying != null && copying.getCurrentState() == HAConnectionState.TRANSFER
+                ? copying.getLastReadTimestamp()
+                : 0;
     }
 
     /** Logs a problem once, not five times a second. */
@@ -258,9 +283,7 @@ final class MetadataSync implements Runnable {
         if (pairs != null) {
             pairs.addAll(page.changed().keySet());
             if (page.complete()) {
-                if (!pairs.isEmpty()) {
-                    offsets.retain(pairs);
-                }
+                offsets.retain(pairs);
                 pairs = null;
             }
         }
@@ -273,7 +296,9 @@ final class MetadataSync implements Runnable {
             takeFetched = null;
         }
         restThrottle.run(false, () -> {
+            long logEnd = copiedEnd();
             copyConfig();
+            topics.noteCurrent(logEnd);
             optional.copy();
             // The master may have been upgraded.
             hasAgent = true;
@@ -284,9 +309,13 @@ final class MetadataSync implements Runnable {
 
     private void fetchOffsets() throws Exception {
         byte[] body = master.fetch(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
-        ConsumerOffsetManager theirs = new ConsumerOffsetManager();
+        ConsumerOffsetManager theirs = new LmqConsumerOffsetManager();
         theirs.decode(new String(body, StandardCharsets.UTF_8));
-        takeFetched = () -> offsets.apply(theirs.getOffsetTable());
+        takeFetched = () -> {
+            offsets.apply(new OffsetTable(theirs).read());
+            // Such a master does not tell which resets are still pending.
+            offsets.resets().retain(pair -> false);
+        };
     }
 
     private void copyConfig() throws Exception {

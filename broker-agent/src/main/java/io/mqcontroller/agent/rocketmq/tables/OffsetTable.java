@@ -1,28 +1,65 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import static io.mqcontroller.agent.tables.ChangesReply.RESET_PREFIX;
+
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.broker.offset.LmqConsumerOffsetManager;
 
 /**
- * Writes a slave's consumer offsets, so that they follow its master's. It uses the broker's own manager, which may keep
- * them in a file or, in two ways, in RocksDB: only {@code commitOffset} writes to all of them.
+ * Reads a master's consumer offsets and writes a slave's, as one table by {@code topic@group} and queue. It includes the offsets of
+ * light message queues and the pending resets. It uses the broker's own manager, which may keep offsets in a file or, in two ways, in
+ * RocksDB: only {@code commitOffset} writes to all of them.
  */
 final class OffsetTable {
     private static final String CLIENT = "copied from the master";
     private static final String SEPARATOR = ConsumerOffsetManager.TOPIC_GROUP_SEPARATOR;
 
     private final ConsumerOffsetManager offsets;
+    private final PendingResets resets;
 
     OffsetTable(ConsumerOffsetManager offsets) {
         this.offsets = offsets;
+        resets = new PendingResets(offsets);
     }
 
-    /** Sets the offsets of these pairs of topic and group to the master's; pairs without queues are removed. */
+    PendingResets resets() {
+        return resets;
+    }
+
+    /** The table that slaves replicate. The key of a pending reset has a prefix. */
+    Map<String, ? extends Map<Integer, Long>> read() {
+        Map<String, Long> light = lightOffsets();
+        if (light.isEmpty() && resets.active().values().stream().allMatch(Map::isEmpty)) {
+            return offsets.getOffsetTable();
+        }
+        Map<String, Map<Integer, Long>> all = new HashMap<>(offsets.getOffsetTable());
+        light.forEach((pair, offset) -> all.put(pair, Map.of(0, offset)));
+        resets.active().forEach((pair, reset) -> {
+            all.put(RESET_PREFIX + pair, reset);
+            // A commit may have overwritten the reset offset, and a slave that restarts keeps only its offsets.
+            all.computeIfPresent(pair, (same, committed) -> {
+                Map<Integer, Long> merged = new HashMap<>(committed);
+                merged.putAll(reset);
+                return merged;
+            });
+        });
+        return all;
+    }
+
+    /** Sets these entries to the master's; entries without queues are removed. */
     void apply(Map<String, ? extends Map<Integer, Long>> changed) {
-        changed.forEach(this::put);
+        changed.forEach((key, queues) -> {
+            if (key.startsWith(RESET_PREFIX)) {
+                resets.put(key.substring(RESET_PREFIX.length()), queues);
+            } else {
+                put(key, queues);
+            }
+        });
     }
 
     private void put(String topicAtGroup, Map<Integer, Long> queues) {
@@ -45,11 +82,15 @@ final class OffsetTable {
         }
     }
 
-    /** Removes all pairs but these, which are those of the master. */
-    void retain(Set<String> pairs) {
-        OffsetViews.lightOffsets(offsets).keySet().retainAll(pairs);
+    /** Removes all entries but these, which are the master's. A master without any has lost them, and the offsets here stay. */
+    void retain(Set<String> keys) {
+        resets.retain(pair -> keys.contains(RESET_PREFIX + pair));
+        if (keys.isEmpty()) {
+            return;
+        }
+        lightOffsets().keySet().retainAll(keys);
         for (String pair : new HashSet<>(offsets.getOffsetTable().keySet())) {
-            if (!pairs.contains(pair)) {
+            if (!keys.contains(pair)) {
                 remove(pair);
             }
         }
@@ -58,21 +99,22 @@ final class OffsetTable {
     /** Sets the offsets of all groups in a queue to 0. */
     void rewind(String topic, int queue) {
         String prefix = topic + SEPARATOR;
-        OffsetViews.effective(offsets).forEach((pair, queues) -> {
+        resets.drop(pair -> pair.startsWith(prefix), queue);
+        read().forEach((pair, queues) -> {
             if (pair.startsWith(prefix) && queues.containsKey(queue)) {
                 offsets.commitOffset(CLIENT, pair.substring(prefix.length()), topic, queue, 0);
             }
         });
     }
 
-    /** Drops the resets that no consumer has fetched. The next master has them as offsets; here they would take effect a second time. */
-    void dropPendingResets() {
-        StoreInternals.pendingResets(offsets).clear();
-    }
-
     private void remove(String topicAtGroup) {
-        OffsetViews.lightOffsets(offsets).remove(topicAtGroup);
+        lightOffsets().remove(topicAtGroup);
         offsets.getOffsetTable().remove(topicAtGroup);
         StoreInternals.removeOffsets(offsets, topicAtGroup);
+    }
+
+    /** The broker's own table, or an empty one without {@code enableLmq}. */
+    private Map<String, Long> lightOffsets() {
+        return offsets instanceof LmqConsumerOffsetManager light ? light.getLmqOffsetTable() : new HashMap<>();
     }
 }

@@ -22,8 +22,8 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.GetTopicConfigRequestHeader;
 
 /**
- * Fetches the configuration of one topic ahead of the table of all topics. A slave needs a topic's attributes before it builds the first
- * entry of a queue. All changes of topics run on one thread here, so an older response never overwrites a newer one.
+ * Fetches single topics ahead of the table of all topics. A slave needs a topic before it confirms the topic's first message, and before
+ * it builds the first entry of a queue. All changes of topics run on one thread here, so an older response never overwrites a newer one.
  */
 final class TopicRefresh {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -33,6 +33,7 @@ final class TopicRefresh {
 
     private final MasterClient master;
     private final Consumer<TopicConfig> take;
+    private final Throttle.Task sync;
     private final ExecutorService thread =
             Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-copy-topics"));
     private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
@@ -40,7 +41,10 @@ final class TopicRefresh {
     private volatile long currentUntil = -1;
     private volatile long pausedUntilNanos = System.nanoTime();
 
-    TopicRefresh(MasterClient master, Consumer<TopicConfig> take) {
+    private volatile long missedAtLogEnd = -1;
+
+    TopicRefresh(MasterClient master, Consumer<TopicConfig> take, Throttle.Task sync) {
+        this.sync = sync;
         this.master = master;
         this.take = take;
     }
@@ -56,19 +60,37 @@ final class TopicRefresh {
         submit(change).get();
     }
 
-    void refresh(String topic, long position) {
-        if (position < currentUntil || System.nanoTime() - pausedUntilNanos < 0) {
-            return;
+    /** Whether a topic may be missing after a failure, until all topics are known to be current again. */
+    boolean hasMissed() {
+        return missedAtLogEnd > currentUntil;
+    }
+
+    /**
+     * Makes these topics at least as new as the message at this position, and syncs them. Returns false if the master is no longer
+     * followed. A failure does not stop the replication of the commit log, but is {@linkplain #hasMissed recorded}.
+     */
+    boolean refresh(Set<String> topics, long position, long logEnd) {
+        if (position < currentUntil) {
+            return true;
+        }
+        if (System.nanoTime() - pausedUntilNanos < 0) {
+            missedAtLogEnd = logEnd;
+            return true;
         }
         try {
-            submit(() -> fetch(topic)).get(WAIT_MS, TimeUnit.MILLISECONDS);
+            submit(() -> fetch(topics)).get(WAIT_MS, TimeUnit.MILLISECONDS);
+            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         } catch (CancellationException | RejectedExecutionException closed) {
-            // This master is no longer followed, and a promotion may be waiting for the caller.
+            // A promotion may be waiting for the caller.
+            return false;
         } catch (ExecutionException | TimeoutException e) {
+            missedAtLogEnd = logEnd;
             pausedUntilNanos = System.nanoTime() + PAUSE_AFTER_FAILURE_NANOS;
-            LOG.warn("agent: topic {} could not be fetched from {}: {}", topic, master.address(), e.toString());
+            LOG.warn("agent: topics {} could not be fetched from {}: {}", topics, master.address(), e.toString());
+            return true;
         }
     }
 
@@ -95,6 +117,13 @@ final class TopicRefresh {
             }
         });
         return done;
+    }
+
+    private void fetch(Set<String> topics) throws Exception {
+        for (String topic : topics) {
+            fetch(topic);
+        }
+        sync.run();
     }
 
     private void fetch(String topic) throws Exception {

@@ -30,7 +30,7 @@ class AgentHaClientTest {
         private final CountDownLatch attempts;
 
         Client(DefaultMessageStore store, CountDownLatch attempts) throws IOException {
-            super(new Service(store), store, null, 2L, null, () -> true);
+            super(new Service(store), store, null, 2L, null, () -> true, null);
             this.attempts = attempts;
         }
 

@@ -1,0 +1,51 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import java.util.HashMap;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
+import org.apache.rocketmq.broker.topic.TopicConfigManager;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
+
+/**
+ * Hides the differences between RocketMQ's ways to store broker metadata. With {@code configManagerVersion=v2} only an update as by an
+ * operator reaches the disk: a replicated or automatically created topic would be gone after a restart.
+ */
+public final class ConfigStorage {
+    private ConfigStorage() {}
+
+    /** Makes the next {@code persist} include this topic. Returns the topic as it will be stored; null: it has been deleted. */
+    public static TopicConfig write(TopicConfigManager topics, String topic) {
+        TopicConfig config = topics.getTopicConfigTable().get(topic);
+        if (config == null || !isVersion2(topics)) {
+            return config;
+        }
+        TopicConfig update = new TopicConfig(config);
+        // The attributes of an update are changes to the current ones.
+        update.setAttributes(new HashMap<>());
+        topics.updateTopicConfig(update);
+        return update;
+    }
+
+    /** Adds or replaces a group, so that the next {@code persist} includes it. */
+    public static void put(SubscriptionGroupManager groups, SubscriptionGroupConfig group) {
+        StoreInternals.putGroup(groups, group);
+        if (isVersion2(groups)) {
+            SubscriptionGroupConfig update = RemotingSerializable.fromJson(
+                    RemotingSerializable.toJson(group, false), SubscriptionGroupConfig.class);
+            update.setAttributes(new HashMap<>());
+            groups.updateSubscriptionGroupConfig(update);
+        }
+    }
+
+    /** Whether this manager keeps the offsets of light message queues where they cannot be listed. */
+    public static boolean hidesLightOffsets(ConsumerOffsetManager offsets) {
+        return isVersion2(offsets) || offsets.getClass().getSimpleName().equals("RocksDBLmqConsumerOffsetManager");
+    }
+
+    /** The oldest supported release lacks these classes. */
+    private static boolean isVersion2(Object manager) {
+        return manager.getClass().getSimpleName().endsWith("ManagerV2");
+    }
+}

@@ -1,0 +1,84 @@
+package io.mqcontroller.agent.rocketmq.tables;
+
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.remoting.exception.RemotingConnectException;
+import org.apache.rocketmq.remoting.exception.RemotingSendRequestException;
+import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+
+/**
+ * Tracks the failures of a slave's requests for broker metadata, and names their cause. A dead master fails them too, and its slave must
+ * stay fit. So failures outdate the metadata only if the master goes on replicating its commit log. For any thread.
+ */
+final class SyncFailures {
+    /** A master that stops gracefully closes its ports within this time of each other. */
+    private static final long OUTDATED_AFTER_MS = 10_000;
+
+    /** Leaves room for the advice: the controllers keep 255 characters of a cause. */
+    private static final int MAX_REMARK_LENGTH = 60;
+
+    private final String master;
+    private Optional<Cause> cause = Optional.empty();
+    private long failingSinceWallMs;
+    private boolean outdated;
+
+    /** @param needsOperator whether a setting or the network is at fault, which also explains other symptoms */
+    record Cause(String text, boolean needsOperator) {}
+
+    SyncFailures(String master) {
+        this.master = master;
+    }
+
+    synchronized void onSuccess() {
+        cause = Optional.empty();
+        outdated = false;
+    }
+
+    /** @param replicatedAtWallMs when the master last sent something of its commit log, or a heartbeat */
+    synchronized void onFailure(Throwable failure, long nowWallMs, long replicatedAtWallMs) {
+        if (cause.isEmpty()) {
+            failingSinceWallMs = nowWallMs;
+        }
+        cause = Optional.of(causeOf(failure));
+        outdated |= replicatedAtWallMs - failingSinceWallMs > OUTDATED_AFTER_MS;
+    }
+
+    /** The cause of the last request's failure; empty: it succeeded. */
+    synchronized Optional<Cause> cause() {
+        return cause;
+    }
+
+    synchronized boolean isOutdated() {
+        return outdated;
+    }
+
+    private Cause causeOf(Throwable failure) {
+        if (failure instanceof ExecutionException && failure.getCause() != null) {
+            return causeOf(failure.getCause());
+        }
+        if (failure instanceof MQBrokerException response && response.getResponseCode() == ResponseCode.NO_PERMISSION) {
+            String remark = String.valueOf(response.getErrorMessage());
+            return new Cause(
+                    "the master " + master + " rejects its credentials; check innerClientAuthenticationCredentials ("
+                            + remark.substring(0, Math.min(remark.length(), MAX_REMARK_LENGTH)) + ")",
+                    true);
+        }
+        if (failure instanceof RemotingConnectException
+                || failure instanceof RemotingSendRequestException
+                || failure instanceof RemotingTimeoutException
+                || failure instanceof TimeoutException) {
+            return new Cause(
+                    "it cannot reach the master at " + master
+                            + "; check firewalls, TLS settings, and the master's brokerIP1 and bindAddress",
+                    true);
+        }
+        return new Cause(
+                failure instanceof MQBrokerException response
+                        ? "the master " + master + " responds: " + response.getErrorMessage()
+                        : failure.toString(),
+                false);
+    }
+}

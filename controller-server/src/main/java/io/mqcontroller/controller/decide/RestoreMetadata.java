@@ -59,7 +59,8 @@ public final class RestoreMetadata {
                 new SyncStateSet(
                         SyncStateSet.EMPTY.members(),
                         ElectMaster.setEpochAfterLoss(old.syncStateSet().epoch(), masterEpoch)),
-                AckRule.WEAKER);
+                AckRule.WEAKER,
+                Optional.empty());
     }
 
     private static Tombstone from(Tombstone old) {

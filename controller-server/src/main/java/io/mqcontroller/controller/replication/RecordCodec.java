@@ -5,7 +5,9 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
 import io.mqcontroller.proto.metadata.Record;
@@ -94,6 +96,14 @@ public final class RecordCodec {
                     .setBrokerId(r.id().value())
                     .setParted(r.at().isPresent())
                     .setAt(r.at().orElse(0));
+        } else if (record instanceof MetadataRecord.ReplicaLogMarked r) {
+            builder.getReplicaLogMarkedBuilder()
+                    .setGroup(encode(r.group()))
+                    .setBrokerId(r.id().value())
+                    .setMark(encode(r.mark()));
+        } else if (record instanceof MetadataRecord.PromotionChanged r) {
+            var changed = builder.getPromotionChangedBuilder().setGroup(encode(r.group()));
+            r.promotion().map(RecordCodec::encode).ifPresent(changed::setPromotion);
         } else if (record instanceof MetadataRecord.WeakestAckRuleChanged r) {
             builder.getWeakestAckRuleChangedBuilder()
                     .setGroup(encode(r.group()))
@@ -168,6 +178,12 @@ public final class RecordCodec {
                         decode(parted.getGroup()),
                         new BrokerId(parted.getBrokerId()),
                         parted.getParted() ? OptionalLong.of(parted.getAt()) : OptionalLong.empty());
+            case REPLICA_LOG_MARKED:
+                var marked = record.getReplicaLogMarked();
+                return new MetadataRecord.ReplicaLogMarked(
+                        decode(marked.getGroup()), new BrokerId(marked.getBrokerId()), decode(marked.getMark()));
+            case PROMOTION_CHANGED:
+                return decodePromotionChanged(record.getPromotionChanged());
             case WEAKEST_ACK_RULE_CHANGED:
                 var weakest = record.getWeakestAckRuleChanged();
                 return new MetadataRecord.WeakestAckRuleChanged(
@@ -189,6 +205,40 @@ public final class RecordCodec {
                 new SyncStateSet(decode(r.getSyncStateSetList()), r.getSyncStateSetEpoch()),
                 decode(r.getReason()),
                 r.getUnclean());
+    }
+
+    private static MetadataRecord decodePromotionChanged(io.mqcontroller.proto.metadata.PromotionChanged r) {
+        return new MetadataRecord.PromotionChanged(
+                decode(r.getGroup()), r.hasPromotion() ? Optional.of(decode(r.getPromotion())) : Optional.empty());
+    }
+
+    static io.mqcontroller.proto.metadata.LogMark encode(LogMark mark) {
+        return io.mqcontroller.proto.metadata.LogMark.newBuilder()
+                .setWrittenOffset(mark.writtenOffset())
+                .setDurableOffset(mark.durableOffset())
+                .setRestarts(mark.restarts())
+                .setAwaitsLease(mark.awaitsLease())
+                .build();
+    }
+
+    static LogMark decode(io.mqcontroller.proto.metadata.LogMark mark) {
+        return new LogMark(mark.getWrittenOffset(), mark.getDurableOffset(), mark.getRestarts(), mark.getAwaitsLease());
+    }
+
+    static io.mqcontroller.proto.metadata.Promotion encode(Promotion promotion) {
+        return io.mqcontroller.proto.metadata.Promotion.newBuilder()
+                .addAllFormerMembers(encode(promotion.formerMembers()))
+                .setSwitchedFrom(promotion.switchedFrom().map(BrokerId::value).orElse(0L))
+                .setGroupIsEmpty(promotion.groupIsEmpty())
+                .build();
+    }
+
+    static Promotion decode(io.mqcontroller.proto.metadata.Promotion promotion) {
+        long from = promotion.getSwitchedFrom();
+        return new Promotion(
+                decode(promotion.getFormerMembersList()),
+                from == 0 ? Optional.empty() : Optional.of(new BrokerId(from)),
+                promotion.getGroupIsEmpty());
     }
 
     private static io.mqcontroller.proto.metadata.ElectionReason encode(ElectionReason reason) {

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.PersistentSortedMap;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
@@ -33,7 +34,8 @@ public final class SnapshotCodec {
     private static final int FORMAT_WITHOUT_DRAIN = 3;
     private static final int FORMAT_WITHOUT_ACK_RULE = 4;
     private static final int FORMAT_WITHOUT_PARTED_LOGS = 5;
-    private static final int FORMAT = 6;
+    private static final int FORMAT_WITHOUT_MARKS = 6;
+    private static final int FORMAT = 7;
 
     private SnapshotCodec() {}
 
@@ -115,8 +117,11 @@ public final class SnapshotCodec {
 
     /** The oldest format that can hold the whole state, so that older versions can go on reading snapshots. */
     private static int formatOf(ReplicatedState state) {
-        if (hasAny(state, replica -> replica.partedAt().isPresent())) {
+        if (hasAnyGroup(state, BrokerGroup::hasMarks)) {
             return FORMAT;
+        }
+        if (hasAny(state, replica -> replica.partedAt().isPresent())) {
+            return FORMAT_WITHOUT_MARKS;
         }
         if (hasAnyGroup(state, group -> group.weakestAckRule() == AckRule.ALL_IN_SYNC)) {
             return FORMAT_WITHOUT_PARTED_LOGS;
@@ -163,16 +168,23 @@ public final class SnapshotCodec {
                 .addAllSyncStateSet(RecordCodec.encode(group.syncStateSet().members()))
                 .setSyncStateSetEpoch(group.syncStateSet().epoch())
                 .setAllInSync(group.weakestAckRule() == AckRule.ALL_IN_SYNC);
-        group.replicas()
-                .values()
-                .forEach(replica -> builder.addReplicas(Replica.newBuilder()
-                        .setBrokerId(replica.id().value())
-                        .setAddress(replica.address())
-                        .setRegisterCheckCode(replica.registerCheckCode())
-                        .setAgent(replica.agent())
-                        .setDrained(replica.drained())
-                        .setParted(replica.partedAt().isPresent())
-                        .setPartedAt(replica.partedAt().orElse(0))));
+        group.promotion().map(RecordCodec::encode).ifPresent(builder::setPromotion);
+        group.replicas().values().forEach(replica -> builder.addReplicas(encode(replica)));
+        return builder.build();
+    }
+
+    private static Replica encode(io.mqcontroller.controller.state.Replica replica) {
+        Replica.Builder builder = Replica.newBuilder()
+                .setBrokerId(replica.id().value())
+                .setAddress(replica.address())
+                .setRegisterCheckCode(replica.registerCheckCode())
+                .setAgent(replica.agent())
+                .setDrained(replica.drained())
+                .setParted(replica.partedAt().isPresent())
+                .setPartedAt(replica.partedAt().orElse(0));
+        if (!replica.mark().equals(LogMark.NONE)) {
+            builder.setMark(RecordCodec.encode(replica.mark()));
+        }
         return builder.build();
     }
 
@@ -197,7 +209,8 @@ public final class SnapshotCodec {
                             replica.getRegisterCheckCode(),
                             replica.getAgent(),
                             replica.getDrained(),
-                            replica.getParted() ? OptionalLong.of(replica.getPartedAt()) : OptionalLong.empty()));
+                            replica.getParted() ? OptionalLong.of(replica.getPartedAt()) : OptionalLong.empty(),
+                            replica.hasMark() ? RecordCodec.decode(replica.getMark()) : LogMark.NONE));
         }
         return new BrokerGroup(
                 RecordCodec.decode(group.getKey()),
@@ -207,6 +220,7 @@ public final class SnapshotCodec {
                 group.getMaster() == 0 ? Optional.empty() : Optional.of(new BrokerId(group.getMaster())),
                 group.getMasterEpoch(),
                 new SyncStateSet(RecordCodec.decode(group.getSyncStateSetList()), group.getSyncStateSetEpoch()),
-                group.getAllInSync() ? AckRule.ALL_IN_SYNC : AckRule.WEAKER);
+                group.getAllInSync() ? AckRule.ALL_IN_SYNC : AckRule.WEAKER,
+                group.hasPromotion() ? Optional.of(RecordCodec.decode(group.getPromotion())) : Optional.empty());
     }
 }

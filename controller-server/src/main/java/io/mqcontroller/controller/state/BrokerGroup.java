@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param masterEpoch grows with each new master, each restart of a master, and when "no master" is recorded; never goes
  *     back
  * @param weakestAckRule weakest rule under which a master may still be acknowledging writes
+ * @param promotion present from an election until its winner is granted a lease, or master or SyncStateSet change again
  */
 public record BrokerGroup(
         GroupKey key,
@@ -37,12 +38,14 @@ public record BrokerGroup(
         Optional<BrokerId> master,
         int masterEpoch,
         SyncStateSet syncStateSet,
-        AckRule weakestAckRule) {
+        AckRule weakestAckRule,
+        Optional<Promotion> promotion) {
     public BrokerGroup {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(master, "master");
         Objects.requireNonNull(syncStateSet, "syncStateSet");
         Objects.requireNonNull(weakestAckRule, "weakestAckRule");
+        Objects.requireNonNull(promotion, "promotion");
         replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
     }
 
@@ -60,53 +63,46 @@ public record BrokerGroup(
         return agents > 0 && agents < replicas.size();
     }
 
+    /** Whether it has a {@link LogMark} or a {@link Promotion}, which older versions of the records do not know. */
+    public boolean hasMarks() {
+        return promotion.isPresent()
+                || replicas.values().stream()
+                        .anyMatch(replica -> !replica.mark().equals(LogMark.NONE));
+    }
+
     public boolean isMaster(BrokerId id) {
         return master.isPresent() && master.get().equals(id);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaAdded r) {
+        Replica added = new Replica(
+                r.id(), r.address(), r.registerCheckCode(), r.agent(), false, OptionalLong.empty(), LogMark.NONE);
         return new BrokerGroup(
                 key,
-                replicasWith(new Replica(
-                        r.id(), r.address(), r.registerCheckCode(), r.agent(), false, OptionalLong.empty())),
+                replicasWith(added),
                 r.nextBrokerId(),
                 everElected,
                 master,
                 masterEpoch,
                 syncStateSet,
-                weakestAckRule);
+                weakestAckRule,
+                promotion);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaRegistered r) {
-        Replica moved = replicas.get(r.id()).registered(r.address(), r.agent());
-        return new BrokerGroup(
-                key, replicasWith(moved), nextBrokerId, everElected, master, masterEpoch, syncStateSet, weakestAckRule);
+        return with(replicas.get(r.id()).registered(r.address(), r.agent()));
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaDrained r) {
-        Replica changed = replicas.get(r.id()).drained(r.drained());
-        return new BrokerGroup(
-                key,
-                replicasWith(changed),
-                nextBrokerId,
-                everElected,
-                master,
-                masterEpoch,
-                syncStateSet,
-                weakestAckRule);
+        return with(replicas.get(r.id()).drained(r.drained()));
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaLogParted r) {
-        Replica changed = replicas.get(r.id()).partedAt(r.at());
-        return new BrokerGroup(
-                key,
-                replicasWith(changed),
-                nextBrokerId,
-                everElected,
-                master,
-                masterEpoch,
-                syncStateSet,
-                weakestAckRule);
+        return with(replicas.get(r.id()).partedAt(r.at()));
+    }
+
+    BrokerGroup replay(MetadataRecord.ReplicaLogMarked r) {
+        return with(replicas.get(r.id()).marked(r.mark()));
     }
 
     /** The group after this record; assigns, decides nothing. */
@@ -119,7 +115,8 @@ public record BrokerGroup(
                 r.master(),
                 r.masterEpoch(),
                 r.syncStateSet(),
-                weakestAckRule);
+                weakestAckRule,
+                Optional.empty());
     }
 
     /** The group after this record; assigns, decides nothing. */
@@ -132,18 +129,32 @@ public record BrokerGroup(
                 master,
                 masterEpoch,
                 r.syncStateSet(),
-                weakestAckRule);
+                weakestAckRule,
+                Optional.empty());
     }
 
     BrokerGroup replay(MetadataRecord.ReplicasRemoved r) {
         SortedMap<BrokerId, Replica> remaining = new TreeMap<>(replicas);
         remaining.keySet().removeAll(r.ids());
-        return new BrokerGroup(
-                key, remaining, nextBrokerId, everElected, master, masterEpoch, syncStateSet, weakestAckRule);
+        // A removed id may be adopted again, with another log.
+        return with(remaining, weakestAckRule, promotion.map(open -> open.without(r.ids())));
     }
 
     BrokerGroup replay(MetadataRecord.WeakestAckRuleChanged r) {
-        return new BrokerGroup(key, replicas, nextBrokerId, everElected, master, masterEpoch, syncStateSet, r.rule());
+        return with(replicas, r.rule(), promotion);
+    }
+
+    BrokerGroup replay(MetadataRecord.PromotionChanged r) {
+        return with(replicas, weakestAckRule, r.promotion());
+    }
+
+    private BrokerGroup with(Replica changed) {
+        return with(replicasWith(changed), weakestAckRule, promotion);
+    }
+
+    private BrokerGroup with(SortedMap<BrokerId, Replica> newReplicas, AckRule rule, Optional<Promotion> newPromotion) {
+        return new BrokerGroup(
+                key, newReplicas, nextBrokerId, everElected, master, masterEpoch, syncStateSet, rule, newPromotion);
     }
 
     /** Clears {@link Replica#partedAt} of members of the set: they have the master's log. */

@@ -102,7 +102,8 @@ public record ClusterMetadata(
                 Optional.empty(),
                 created.masterEpoch(),
                 new SyncStateSet(SyncStateSet.EMPTY.members(), created.syncStateSetEpoch()),
-                AckRule.WEAKER);
+                AckRule.WEAKER,
+                Optional.empty());
         return new ClusterMetadata(
                 groups.with(created.group(), group), tombstones.without(created.group()), masterLeaseMs);
     }
@@ -128,6 +129,12 @@ public record ClusterMetadata(
         }
         if (record instanceof MetadataRecord.ReplicaLogParted parted) {
             return group.replay(parted);
+        }
+        if (record instanceof MetadataRecord.ReplicaLogMarked marked) {
+            return group.replay(marked);
+        }
+        if (record instanceof MetadataRecord.PromotionChanged changed) {
+            return group.replay(changed);
         }
         if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
             return group.replay(changed);

@@ -63,8 +63,8 @@ public sealed interface MetadataRecord {
     /**
      * Sets the master, under a new masterEpoch.
      *
-     * @param master empty if no replica was eligible; the SyncStateSet is then unchanged
-     * @param unclean whether the master was not in the SyncStateSet: acknowledged messages may be lost
+     * @param master empty if no replica was eligible; the SyncStateSet then keeps its members
+     * @param unclean whether the master was no clean candidate: acknowledged messages may be lost
      */
     record MasterChanged(
             GroupKey group,
@@ -122,6 +122,26 @@ public sealed interface MetadataRecord {
             Objects.requireNonNull(group, "group");
             Objects.requireNonNull(id, "id");
             Objects.requireNonNull(at, "at");
+        }
+    }
+
+    /**
+     * Sets {@link Replica#mark}. Versions before 7 of the records stop when they read it, so it is written only when all
+     * members have said that they know it.
+     */
+    record ReplicaLogMarked(GroupKey group, BrokerId id, LogMark mark) implements OfGroup {
+        public ReplicaLogMarked {
+            Objects.requireNonNull(group, "group");
+            Objects.requireNonNull(id, "id");
+            Objects.requireNonNull(mark, "mark");
+        }
+    }
+
+    /** Sets {@link BrokerGroup#promotion}. Of version 7, like {@link ReplicaLogMarked}. */
+    record PromotionChanged(GroupKey group, Optional<Promotion> promotion) implements OfGroup {
+        public PromotionChanged {
+            Objects.requireNonNull(group, "group");
+            Objects.requireNonNull(promotion, "promotion");
         }
     }
 

@@ -13,31 +13,43 @@ import java.util.OptionalLong;
  * @param drained whether it should be master only if no other replica can be
  * @param partedAt from this offset on its log has messages from before controller mode that the group's first master
  *     did not have
+ * @param mark what its commit log is known to have held
  */
 public record Replica(
-        BrokerId id, String address, String registerCheckCode, boolean agent, boolean drained, OptionalLong partedAt) {
+        BrokerId id,
+        String address,
+        String registerCheckCode,
+        boolean agent,
+        boolean drained,
+        OptionalLong partedAt,
+        LogMark mark) {
     public Replica {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(address, "address");
         Objects.requireNonNull(registerCheckCode, "registerCheckCode");
         Objects.requireNonNull(partedAt, "partedAt");
+        Objects.requireNonNull(mark, "mark");
     }
 
     Replica drained(boolean isDrained) {
-        return new Replica(id, address, registerCheckCode, agent, isDrained, partedAt);
+        return new Replica(id, address, registerCheckCode, agent, isDrained, partedAt, mark);
     }
 
     Replica partedAt(OptionalLong offset) {
-        return new Replica(id, address, registerCheckCode, agent, drained, offset);
+        return new Replica(id, address, registerCheckCode, agent, drained, offset, mark);
+    }
+
+    Replica marked(LogMark newMark) {
+        return new Replica(id, address, registerCheckCode, agent, drained, partedAt, newMark);
     }
 
     /** This replica after a registration. */
     public Replica registered(String newAddress, boolean byAgent) {
-        return new Replica(id, newAddress, registerCheckCode, byAgent, drained, partedAt);
+        return new Replica(id, newAddress, registerCheckCode, byAgent, drained, partedAt, mark);
     }
 
     /** This replica as controllers know it that did not assign its id. */
     public Replica adopted() {
-        return new Replica(id, address, "", agent, drained, OptionalLong.empty());
+        return new Replica(id, address, "", agent, drained, OptionalLong.empty(), LogMark.NONE);
     }
 }

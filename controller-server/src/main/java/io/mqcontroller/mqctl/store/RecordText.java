@@ -35,6 +35,13 @@ final class RecordText {
                     ? "replica " + r.id() + " has other messages than the first master from " + r.at().getAsLong()
                             + " on"
                     : "replica " + r.id() + " has no other messages than the first master";
+        } else if (record instanceof MetadataRecord.ReplicaLogMarked r) {
+            return "replica " + r.id() + (r.mark().hasRestarted() ? " restarted; it had" : " has") + " its log up to "
+                    + r.mark().writtenOffset() + ", on disk up to " + r.mark().durableOffset();
+        } else if (record instanceof MetadataRecord.PromotionChanged r) {
+            return r.promotion()
+                    .map(open -> "former members " + text(open.formerMembers()) + " stay electable")
+                    .orElse("the master may accept writes");
         } else if (record instanceof MetadataRecord.ReplicasRemoved r) {
             return "replicas " + text(r.ids()) + " removed";
         } else if (record instanceof MetadataRecord.GroupRemoved) {

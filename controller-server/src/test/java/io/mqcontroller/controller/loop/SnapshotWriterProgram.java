@@ -43,7 +43,8 @@ final class SnapshotWriterProgram {
     }
 
     private static BrokerGroup group(GroupKey key, SyncStateSet set) {
-        return new BrokerGroup(key, new TreeMap<>(), 1, false, Optional.empty(), 0, set, AckRule.WEAKER);
+        return new BrokerGroup(
+                key, new TreeMap<>(), 1, false, Optional.empty(), 0, set, AckRule.WEAKER, Optional.empty());
     }
 
     private static final class CountingOutputStream extends OutputStream {

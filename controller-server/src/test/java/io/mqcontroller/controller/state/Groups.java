@@ -47,11 +47,20 @@ public final class Groups {
             Optional<BrokerId> master,
             int masterEpoch,
             SyncStateSet set) {
-        return new BrokerGroup(KEY, replicas, nextBrokerId, masterEpoch > 0, master, masterEpoch, set, AckRule.WEAKER);
+        return new BrokerGroup(
+                KEY,
+                replicas,
+                nextBrokerId,
+                masterEpoch > 0,
+                master,
+                masterEpoch,
+                set,
+                AckRule.WEAKER,
+                Optional.empty());
     }
 
     public static Replica replica(long id, String address, boolean agent) {
-        return new Replica(id(id), address, address + ";1", agent, false, OptionalLong.empty());
+        return new Replica(id(id), address, address + ";1", agent, false, OptionalLong.empty(), LogMark.NONE);
     }
 
     private static SortedMap<BrokerId, Replica> replicas(int size) {

@@ -17,6 +17,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.SyncStateSet;
@@ -54,13 +55,22 @@ public final class FakeControllerService implements ControllerService {
                             "",
                             false,
                             false,
-                            OptionalLong.empty()));
+                            OptionalLong.empty(),
+                            LogMark.NONE));
         }
         TreeSet<BrokerId> members = new TreeSet<>();
         inSync.forEach(id -> members.add(new BrokerId(id)));
         Optional<BrokerId> masterId = master == 0 ? Optional.empty() : Optional.of(new BrokerId(master));
         return new BrokerGroup(
-                KEY, replicas, 3, true, masterId, masterEpoch, new SyncStateSet(members, setEpoch), AckRule.WEAKER);
+                KEY,
+                replicas,
+                3,
+                true,
+                masterId,
+                masterEpoch,
+                new SyncStateSet(members, setEpoch),
+                AckRule.WEAKER,
+                Optional.empty());
     }
 
     public static RoleView view(BrokerGroup group, boolean masterAlive) {

@@ -12,6 +12,7 @@ import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.SyncStateSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * Decides elections of masters. A new master begins alone in the SyncStateSet, under a masterEpoch above all that were
@@ -57,17 +58,21 @@ public final class ElectMaster {
         if (choice.isPresent()) {
             return elected(group, live, choice.get(), reasonNow(group, live));
         }
-        if (group.master().isEmpty()) {
-            return nobody(group, live);
-        }
+        return group.master().isEmpty() ? nobody(group, live) : vacated(group, live, reasonNow(group, live));
+    }
+
+    /** Records "no master". If the master never began, the former members return to the SyncStateSet. */
+    private static Decision<Election> vacated(BrokerGroup group, LivenessView live, ElectionReason reason) {
+        SyncStateSet set = group.syncStateSet();
+        SortedSet<BrokerId> members = new Candidates(group, live).members();
         return recorded(
                 group,
                 new MetadataRecord.MasterChanged(
                         group.key(),
                         Optional.empty(),
                         nextEpoch(group, LivenessView.EMPTY),
-                        group.syncStateSet(),
-                        reasonNow(group, live),
+                        members.equals(set.members()) ? set : set.changedTo(members),
+                        reason,
                         false));
     }
 
@@ -78,7 +83,7 @@ public final class ElectMaster {
     public static Decision<Election> afterRestart(BrokerGroup group, LivenessView live, ElectionPolicy policy) {
         return policy.choose(group, live, Ballot.RANKED)
                 .map(choice -> elected(group, live, choice, ElectionReason.MASTER_RESTARTED))
-                .orElseGet(() -> nobody(group, live));
+                .orElseGet(() -> vacated(group, live, ElectionReason.MASTER_RESTARTED));
     }
 
     /** Holds the first election of a group: the registered live replica with the best log wins. */
@@ -102,6 +107,21 @@ public final class ElectMaster {
         return policy.choose(group, live, Ballot.only(target))
                 .map(choice -> elected(group, live, choice, ElectionReason.OPERATOR))
                 .orElseGet(() -> Decision.refused(Refusal.NO_ELIGIBLE_REPLICA, whyNot(group, live, target)));
+    }
+
+    /**
+     * Elects {@code target} for an operator who has or has not allowed a loss of messages. With that permission any replica may
+     * win where no master is alive, and a replica that lacks unconsumed messages may replace a live master.
+     */
+    public static Decision<Election> ordered(
+            BrokerGroup group, LivenessView live, ElectionPolicy policy, BrokerId target, boolean mayLose) {
+        if (!live.isMasterAlive(group)) {
+            return designated(group, live, mayLose ? new UncleanPolicy() : policy, target);
+        }
+        if (!mayLose && !group.isMaster(target) && new Candidates(group, live).lacksBacklog(target)) {
+            return Decision.refused(Refusal.NO_ELIGIBLE_REPLICA, EligibilityReport.lacksBacklog(group, live, target));
+        }
+        return designated(group, live, policy, target);
     }
 
     /**

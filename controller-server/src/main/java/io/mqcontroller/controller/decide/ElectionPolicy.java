@@ -28,6 +28,6 @@ public interface ElectionPolicy {
         }
     }
 
-    /** @param unclean whether the winner is not in the SyncStateSet: acknowledged messages may be lost */
+    /** @param unclean whether the winner is none of the clean {@link Candidates}: acknowledged messages may be lost */
     record Choice(BrokerId winner, boolean unclean) {}
 }

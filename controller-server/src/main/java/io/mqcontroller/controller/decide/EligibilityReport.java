@@ -35,15 +35,73 @@ public final class EligibilityReport {
         if (group.syncStateSet().members().isEmpty()) {
             return Explanation.of(Why.SET_EMPTY, start + "its SyncStateSet is empty: all its members were removed");
         }
-        SortedSet<BrokerId> members = group.syncStateSet().members();
+        Candidates candidates = new Candidates(group, live);
+        if (candidates.waitLeftMs() > 0) {
+            return explainWait(group, live, candidates);
+        }
+        SortedSet<BrokerId> members = candidates.members();
+        if (members.stream().anyMatch(candidates::hasLost)) {
+            return explainLoss(group, live, candidates);
+        }
         boolean alive = anyAlive(members, live);
         String state = alive ? " has nobody who can be master (" : " is dead (";
-        String set = group.syncStateSet().describeMembers();
+        String set = SyncStateSet.describe(members);
         return Explanation.of(
                 alive ? Why.SET_UNFIT : Why.SET_DEAD,
                 start + "SyncStateSet " + set + state + lives(members, live) + ")",
                 "set",
                 set);
+    }
+
+    private static Explanation explainWait(BrokerGroup group, LivenessView live, Candidates candidates) {
+        String awaited = SyncStateSet.describe(candidates.awaited());
+        return Explanation.of(
+                Why.ELECTION_WAITS,
+                "the election of " + group.key() + " waits " + candidates.waitLeftMs() + " ms more for " + awaited
+                        + " ("
+                        + lives(candidates.awaited(), live)
+                        + "), because the members that are back may have lost messages"
+                        + " that they had not flushed; then the longest log wins; to decide now: mqctl group elect "
+                        + group.key() + " --to ID",
+                "awaited",
+                awaited,
+                "ms",
+                candidates.waitLeftMs());
+    }
+
+    private static Explanation explainLoss(BrokerGroup group, LivenessView live, Candidates candidates) {
+        List<BrokerId> lost =
+                candidates.members().stream().filter(candidates::hasLost).toList();
+        SortedSet<BrokerId> awaited = candidates.awaited();
+        return Explanation.of(
+                Why.SET_LOST,
+                "no eligible replica in " + group.key() + ": "
+                        + lost.stream()
+                                .map(id -> "replica " + id + " " + loss(group, live, id))
+                                .collect(Collectors.joining("; "))
+                        + (awaited.isEmpty()
+                                ? "; restart it on its complete store"
+                                : "; start a member that has everything (" + lives(awaited, live) + ")")
+                        + ", or give the missing messages up: mqctl group elect " + group.key()
+                        + " --to ID --may-lose --yes",
+                "lost",
+                SyncStateSet.describe(lost),
+                "group",
+                group.key());
+    }
+
+    private static String loss(BrokerGroup group, LivenessView live, BrokerId id) {
+        long end = live.of(id).maxOffset();
+        long had = group.replicas().get(id).mark().writtenOffset();
+        return "has returned with less than it had (its commit log " + (end == 0 ? "is empty" : "ends at " + end)
+                + (had > end ? ", and ended at " + had : "") + ")";
+    }
+
+    /** The refusal of a planned change to a master that {@linkplain Candidates#lacksBacklog lacks unconsumed messages}. */
+    public static String lacksBacklog(BrokerGroup group, LivenessView live, BrokerId target) {
+        return "LACKS_BACKLOG: the commit log of replica " + target + " of " + group.key() + " begins at "
+                + live.of(target).candidacy().minOffset() + ", after unconsumed messages that consumers would skip;"
+                + " wait until they are consumed, or allow the loss with --may-lose --yes";
     }
 
     /** The reason why this replica can't become master, without its name. */
@@ -63,7 +121,21 @@ public final class EligibilityReport {
         if (!report.mayBeMaster()) {
             return Explanation.of(whyOf(report), life(report), "seconds", report.silentMs() / 1000);
         }
-        if (report.fitness() == Fitness.UNFIT && group.syncStateSet().contains(target)) {
+        Candidates candidates = new Candidates(group, live);
+        if (candidates.hasLost(target)) {
+            return Explanation.of(
+                    Why.LOG_LOST,
+                    "it " + loss(group, live, target),
+                    "offset",
+                    report.maxOffset(),
+                    "had",
+                    group.replicas().get(target).mark().writtenOffset());
+        }
+        boolean member = candidates.members().contains(target);
+        if (member && !candidates.isClean(target)) {
+            return Explanation.of(Why.NEVER_HEARD, "it has restarted, and has not reported its log yet");
+        }
+        if (report.fitness() == Fitness.UNFIT && member) {
             return Explanation.of(Why.UNFIT, life(report) + ", and others can be master");
         }
         String set = group.syncStateSet().describeMembers();
@@ -103,11 +175,26 @@ public final class EligibilityReport {
      * 3, offset 500}.
      */
     public static List<String> inputs(BrokerGroup group, LivenessView live) {
+        Candidates candidates = new Candidates(group, live);
         return group.replicas().keySet().stream()
-                .map(id -> id + (group.syncStateSet().contains(id) ? ", in sync: " : ", not in sync: ")
+                .map(id -> id + ", " + membership(group, candidates, id) + ": "
                         + life(live.of(id)) + ", epoch " + live.of(id).epoch() + ", offset "
-                        + live.of(id).maxOffset())
+                        + live.of(id).maxOffset() + doubts(candidates, id))
                 .toList();
+    }
+
+    private static String membership(BrokerGroup group, Candidates candidates, BrokerId id) {
+        if (group.syncStateSet().contains(id)) {
+            return "in sync";
+        }
+        return candidates.members().contains(id) ? "former member" : "not in sync";
+    }
+
+    private static String doubts(Candidates candidates, BrokerId id) {
+        if (candidates.hasLost(id)) {
+            return ", returned with less than it had";
+        }
+        return candidates.lacksBacklog(id) ? ", lacks unconsumed messages" : "";
     }
 
     private static boolean anyAlive(Collection<BrokerId> ids, LivenessView live) {

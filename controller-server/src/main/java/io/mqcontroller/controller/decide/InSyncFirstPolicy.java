@@ -9,17 +9,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Chooses the master among the live members of the SyncStateSet, which hold every acknowledged message. In the first
+ * Chooses the master among the live {@link Candidates}, which hold every acknowledged message. In the first
  * election of a group every registered live replica is a candidate, since no message was acknowledged under these
- * controllers. Replicas that have resigned and learners are never chosen, unfit ones only without a fit candidate, and
- * drained ones only if all candidates are drained. A drained master stays until it has handed over.
+ * controllers. Replicas that have resigned and learners are never chosen, unfit ones only without a fit candidate, then
+ * those that lack unconsumed messages only if all do, then drained ones only if all are drained.
+ * A drained master stays until it has handed over.
  */
 public final class InSyncFirstPolicy implements ElectionPolicy {
     @Override
     public Optional<Choice> choose(BrokerGroup group, LivenessView live, Ballot ballot) {
-        Predicate<BrokerId> inSync =
-                group.everElected() ? group.syncStateSet()::contains : id -> !mayBeLearner(group, live, id);
-        return pick(group, live, ballot, inSync).map(winner -> new Choice(winner, false));
+        return pick(group, live, ballot, mayWin(group, live, ballot)).map(winner -> new Choice(winner, false));
+    }
+
+    private static Predicate<BrokerId> mayWin(BrokerGroup group, LivenessView live, Ballot ballot) {
+        if (!group.everElected()) {
+            return id -> !mayBeLearner(group, live, id);
+        }
+        Candidates candidates = new Candidates(group, live);
+        if (ballot.designated().isPresent()) {
+            return candidates::isClean;
+        }
+        return candidates.waitLeftMs() > 0 ? id -> false : candidates::mayWin;
     }
 
     /**
@@ -35,19 +45,21 @@ public final class InSyncFirstPolicy implements ElectionPolicy {
                 .filter(id -> live.of(id).mayBeMaster())
                 .filter(mayWin)
                 .toList();
-        List<BrokerId> fit = possible.stream()
-                .filter(id -> live.of(id).fitness() == Fitness.FIT)
-                .toList();
-        List<BrokerId> candidates = fit.isEmpty() ? possible : fit;
+        List<BrokerId> candidates = preferring(possible, id -> live.of(id).fitness() == Fitness.FIT);
         if (ballot.designated().isPresent()) {
             return ballot.designated().filter(candidates::contains);
         }
         if (ballot.keepsMaster() && group.master().filter(candidates::contains).isPresent()) {
             return group.master();
         }
-        List<BrokerId> wanted = candidates.stream()
-                .filter(id -> !group.replicas().get(id).drained())
-                .toList();
-        return Ranking.best(wanted.isEmpty() ? candidates : wanted, live);
+        Candidates logs = new Candidates(group, live);
+        List<BrokerId> whole = preferring(candidates, id -> !logs.lacksBacklog(id));
+        return Ranking.best(preferring(whole, id -> !group.replicas().get(id).drained()), live);
+    }
+
+    /** The preferred replicas, or all if none is preferred. */
+    private static List<BrokerId> preferring(List<BrokerId> all, Predicate<BrokerId> isPreferred) {
+        List<BrokerId> preferred = all.stream().filter(isPreferred).toList();
+        return preferred.isEmpty() ? all : preferred;
     }
 }

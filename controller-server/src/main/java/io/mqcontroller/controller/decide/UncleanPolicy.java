@@ -20,7 +20,15 @@ public final class UncleanPolicy implements ElectionPolicy {
         if (clean.isPresent()) {
             return clean;
         }
-        return InSyncFirstPolicy.pick(group, live, ballot, id -> live.of(id).maxOffset() >= 0)
+        Candidates candidates = new Candidates(group, live);
+        if (ballot.designated().isEmpty() && (candidates.waitLeftMs() > 0 || candidates.expectsReport())) {
+            // A clean election is near.
+            return Optional.empty();
+        }
+        // An empty log may still have the newest epoch, and would win by that.
+        return InSyncFirstPolicy.pick(group, live, ballot, id -> live.of(id).maxOffset() > 0)
+                .or(() -> InSyncFirstPolicy.pick(
+                        group, live, ballot, id -> live.of(id).maxOffset() == 0))
                 .map(winner -> new Choice(winner, true));
     }
 }

@@ -17,7 +17,6 @@ import io.mqcontroller.controller.mastership.LeaseGrants;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.MasterLeases;
-import io.mqcontroller.controller.mastership.Promotions;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
@@ -44,7 +43,6 @@ final class AgentHeartbeats {
     private final ControllerObserver observer;
     private final AgentStatuses statuses;
     private final SwitchOvers switchOvers;
-    private final Promotions promotions;
     private final DamagedMasters damagedMasters;
     private final LogComparisonOrders logOrders;
 
@@ -57,7 +55,6 @@ final class AgentHeartbeats {
             MasterLeases leases,
             AgentStatuses statuses,
             SwitchOvers switchOvers,
-            Promotions promotions,
             DamagedMasters damagedMasters,
             LogComparisonOrders logOrders,
             ControllerObserver observer) {
@@ -69,7 +66,6 @@ final class AgentHeartbeats {
         grants = new LeaseGrants(clock, log, elections, leases, observer);
         this.statuses = statuses;
         this.switchOvers = switchOvers;
-        this.promotions = promotions;
         this.damagedMasters = damagedMasters;
         this.logOrders = logOrders;
         this.observer = observer;
@@ -84,11 +80,7 @@ final class AgentHeartbeats {
             return;
         }
         BrokerGroup group = log.group(heartbeat.group()).orElseThrow();
-        if (Promotions.hasFailed(heartbeat, group)) {
-            promotions.onFailed(heartbeat, group);
-        } else {
-            grants.noteResignation(heartbeat, group);
-        }
+        grants.noteResignation(heartbeat, group);
         damagedMasters.look(heartbeat, group);
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();

@@ -8,8 +8,8 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.LogContradictions;
+import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.MasterLeases;
-import io.mqcontroller.controller.mastership.Promotions;
 import io.mqcontroller.controller.mastership.RoleAnnouncer;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
@@ -36,7 +36,7 @@ final class CommittedRecords {
     private final MasterLeases leases;
     private final Elections elections;
     private final SwitchOvers switchOvers;
-    private final Promotions promotions;
+    private final LogMarks marks;
     private final Drains drains;
     private final LogContradictions logs;
     private final SlaveLags lags;
@@ -55,7 +55,7 @@ final class CommittedRecords {
             MasterLeases leases,
             Elections elections,
             SwitchOvers switchOvers,
-            Promotions promotions,
+            LogMarks marks,
             Drains drains,
             LogContradictions logs,
             SlaveLags lags,
@@ -69,7 +69,7 @@ final class CommittedRecords {
         this.leases = leases;
         this.elections = elections;
         this.switchOvers = switchOvers;
-        this.promotions = promotions;
+        this.marks = marks;
         this.drains = drains;
         this.logs = logs;
         this.lags = lags;
@@ -101,7 +101,6 @@ final class CommittedRecords {
             if (!readBack) {
                 effect.records().forEach(CommittedRecords::report);
             }
-            promotions.onCommitted(effect.before(), effect.records());
             effect.records().forEach(record -> compareLogs(record, effect.before()));
             effect.records().forEach(record -> onEffect(record, effect.own()));
         }
@@ -153,7 +152,7 @@ final class CommittedRecords {
             observer.onSyncStateSetAltered(changed.group());
             log.committed().metadata().group(changed.group()).ifPresent(announcer::announceToAgents);
         } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
-            removed.ids().forEach(id -> liveness.forget(new ReplicaKey(removed.group(), id)));
+            removed.ids().forEach(id -> forgetReplica(new ReplicaKey(removed.group(), id)));
             elections.mayBeNeeded(removed.group());
         } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
             drains.onChanged(drained.group());
@@ -167,10 +166,12 @@ final class CommittedRecords {
         leases.forget(group);
         switchOvers.forget(group);
         lags.forget(group);
-        liveness.view(group, clock.nowMs())
-                .reports()
-                .keySet()
-                .forEach(id -> liveness.forget(new ReplicaKey(group, id)));
+        liveness.view(group, clock.nowMs()).reports().keySet().forEach(id -> forgetReplica(new ReplicaKey(group, id)));
+    }
+
+    private void forgetReplica(ReplicaKey key) {
+        liveness.forget(key);
+        marks.forget(key);
     }
 
     private void onMasterChanged(MetadataRecord.MasterChanged changed, boolean own) {

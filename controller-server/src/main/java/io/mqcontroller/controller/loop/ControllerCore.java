@@ -24,9 +24,9 @@ import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogContradictions;
+import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.PreferredMasters;
-import io.mqcontroller.controller.mastership.Promotions;
 import io.mqcontroller.controller.mastership.RoleAnnouncer;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.mastership.SyncStateSets;
@@ -70,6 +70,9 @@ public final class ControllerCore {
     /** Capability of controllers that can read {@link MetadataRecord.ReplicaLogParted}; others stop at it. */
     public static final String KNOWS_PARTED_LOGS = "records-6";
 
+    /** Capability of controllers that can read {@link MetadataRecord.ReplicaLogMarked} and promotions; others stop at them. */
+    public static final String KNOWS_LOG_MARKS = "records-7";
+
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
     private static final long MEND_INTERVAL_MS = 100;
     private static final int RECENT_STATES = 64;
@@ -85,7 +88,6 @@ public final class ControllerCore {
     private final SlaveLags lags;
     private final GroupProblemFinder problems;
     private final SwitchOvers switchOvers;
-    private final Promotions promotions;
     private final Drains drains;
     private final Elections elections;
     private final LogContradictions logs;
@@ -128,15 +130,16 @@ public final class ControllerCore {
         liveness = new ReplicaLiveness(consensus.self(), settings.liveness());
         lags = new SlaveLags(liveness, agents);
         leases = new MasterLeases(settings.lease(), clock, log, () -> consensus.allKnow(KNOWS_ACK_RULE));
-        elections = new Elections(settings, clock, log, liveness, leases, policy, observer);
+        LogMarks marks = new LogMarks(clock, log, liveness, () -> consensus.allKnow(KNOWS_LOG_MARKS));
+        elections = new Elections(settings, clock, log, liveness, leases, marks, policy, observer);
         problems = new GroupProblemFinder(liveness, log::isLeading);
         view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
-        promotions = new Promotions(clock, log, liveness, elections);
         drains = new Drains(clock, log, switchOvers, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
-        SyncStateSets syncStateSets = new SyncStateSets(settings, clock, log, liveness, elections, logs, observer);
-        heartbeats = new HeartbeatIntake(clock, log, liveness, elections, syncStateSets, lags, observer);
+        SyncStateSets syncStateSets =
+                new SyncStateSets(settings, clock, log, liveness, elections, logs, marks, observer);
+        heartbeats = new HeartbeatIntake(clock, log, liveness, elections, marks, syncStateSets, lags, observer);
         forwarding = new HeartbeatForwarding(
                 clock, consensus, log, liveness, heartbeats, observer, settings.relayIntervalMs());
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
@@ -146,6 +149,7 @@ public final class ControllerCore {
                 liveness,
                 elections,
                 new ElectionRequests(settings, clock, log, liveness, elections, observer),
+                marks,
                 leases,
                 switchOvers,
                 drains,
@@ -159,7 +163,6 @@ public final class ControllerCore {
                         leases,
                         agents,
                         switchOvers,
-                        promotions,
                         new DamagedMasters(switchOvers, drains),
                         logOrders,
                         observer),
@@ -177,7 +180,7 @@ public final class ControllerCore {
                 leases,
                 elections,
                 switchOvers,
-                promotions,
+                marks,
                 drains,
                 logs,
                 lags,
@@ -187,6 +190,7 @@ public final class ControllerCore {
         leaderTasks = List.of(
                 leases,
                 elections,
+                marks,
                 switchOvers,
                 drains,
                 new PreferredMasters(settings.preferredMasterHoldMs(), clock, log, liveness, switchOvers),
@@ -400,7 +404,6 @@ public final class ControllerCore {
     private void onRestore(ControllerEvent.Restore restore) {
         try {
             log.restore(SnapshotCodec.read(restore.content()));
-            promotions.clear();
             recentStates.restore(log.committed());
             logs.restore(log.committed().metadata());
             view.beginAnew();

@@ -8,6 +8,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.SyncStateSets;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.reports.SlaveLags;
@@ -28,6 +29,7 @@ final class HeartbeatIntake {
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final Elections elections;
+    private final LogMarks marks;
     private final SyncStateSets syncStateSets;
     private final SlaveLags lags;
     private final ControllerObserver observer;
@@ -39,6 +41,7 @@ final class HeartbeatIntake {
             DecisionLog log,
             ReplicaLiveness liveness,
             Elections elections,
+            LogMarks marks,
             SyncStateSets syncStateSets,
             SlaveLags lags,
             ControllerObserver observer) {
@@ -46,6 +49,7 @@ final class HeartbeatIntake {
         this.log = log;
         this.liveness = liveness;
         this.elections = elections;
+        this.marks = marks;
         this.syncStateSets = syncStateSets;
         this.lags = lags;
         this.observer = observer;
@@ -105,7 +109,12 @@ final class HeartbeatIntake {
             elections.mayBeNeeded(report.group());
         }
         if (log.isLeading()) {
-            log.group(report.group()).ifPresent(group -> lags.heard(group, report.id(), clock.nowMs()));
+            log.group(report.group()).ifPresent(group -> {
+                lags.heard(group, report.id(), clock.nowMs());
+                if (marks.heard(group, report)) {
+                    elections.mayBeNeeded(group.key());
+                }
+            });
         }
     }
 }

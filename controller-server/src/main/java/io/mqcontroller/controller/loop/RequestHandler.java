@@ -24,6 +24,7 @@ import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
+import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
@@ -59,6 +60,7 @@ final class RequestHandler {
     private final ReplicaLiveness liveness;
     private final Elections elections;
     private final ElectionRequests electionRequests;
+    private final LogMarks marks;
     private final MasterLeases leases;
     private final SwitchOvers switchOvers;
     private final Drains drains;
@@ -75,6 +77,7 @@ final class RequestHandler {
             ReplicaLiveness liveness,
             Elections elections,
             ElectionRequests electionRequests,
+            LogMarks marks,
             MasterLeases leases,
             SwitchOvers switchOvers,
             Drains drains,
@@ -89,6 +92,7 @@ final class RequestHandler {
         this.liveness = liveness;
         this.elections = elections;
         this.electionRequests = electionRequests;
+        this.marks = marks;
         this.leases = leases;
         this.switchOvers = switchOvers;
         this.drains = drains;
@@ -152,6 +156,7 @@ final class RequestHandler {
     }
 
     private void noteRegistered(Register request, ReplicaKey key, RegisterBroker.Registered registered) {
+        marks.onRegistered(key);
         liveness.listensForCopies(key, request.haAddress());
         if (registered.group().isMixed()) {
             LOG.info(

@@ -77,7 +77,10 @@ public final class ElectionRequests {
         if (requester.isEmpty()) {
             electByNeed(group, request);
         } else if (request.asked.designate()) {
-            carryOut(group, ElectMaster.designated(group, viewOf(group), elections.policy(), requester.get()), request);
+            carryOut(
+                    group,
+                    ElectMaster.ordered(group, viewOf(group), elections.policy(), requester.get(), false),
+                    request);
         } else if (!group.has(requester.get())) {
             refuse(
                     request,
@@ -179,7 +182,7 @@ public final class ElectionRequests {
             keep(group, request);
         } else {
             elections.noteResult(accepted.result().group());
-            log.append(accepted.records(), request.answer, replyTo(group, accepted.result()));
+            log.append(elections.recordsOf(group, accepted), request.answer, replyTo(group, accepted.result()));
         }
     }
 

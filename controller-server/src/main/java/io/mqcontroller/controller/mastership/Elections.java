@@ -2,6 +2,7 @@ package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
+import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.decide.ElectMaster.Election;
@@ -40,6 +41,7 @@ public final class Elections implements LeaderTask {
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final MasterLeases leases;
+    private final LogMarks marks;
     private final ControllerObserver observer;
     private final UnknownReplicas unknownReplicas;
     private final FirstElections firstElections;
@@ -61,12 +63,14 @@ public final class Elections implements LeaderTask {
             DecisionLog log,
             ReplicaLiveness liveness,
             MasterLeases leases,
+            LogMarks marks,
             ElectionPolicy policy,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
         this.leases = leases;
+        this.marks = marks;
         this.policy = policy;
         this.observer = observer;
         unknownReplicas = new UnknownReplicas(clock, log, liveness, observer);
@@ -168,6 +172,10 @@ public final class Elections implements LeaderTask {
         state.mayStay();
         if (group.everElected()) {
             decide(group).ifPresent(decision -> carryOut(group, decision));
+            long waitMs = new Candidates(group, viewOf(group)).waitLeftMs();
+            if (waitMs > 0) {
+                lookAgainAt(clock.nowMs() + waitMs, group);
+            }
         } else if (firstElections.isDue(group, state)) {
             BrokerGroup whole = unknownReplicas.adoptHeard(group);
             carryOut(whole, ElectMaster.first(whole, viewOf(whole), policy));
@@ -181,7 +189,11 @@ public final class Elections implements LeaderTask {
     Optional<Decision<Election>> decide(BrokerGroup group) {
         GroupSoftState state = softState(group.key());
         LivenessView live = viewOf(group);
-        if (state.awaitsRanking(group)) {
+        // The mark tells of a restart that an earlier leader has seen.
+        if (state.awaitsRanking(group)
+                || group.masterReplica()
+                        .filter(master -> master.mark().hasRestarted())
+                        .isPresent()) {
             ReplicaKey master = new ReplicaKey(group.key(), group.master().orElseThrow());
             if (live.isAlive(master.id())) {
                 return Optional.of(ElectMaster.afterRestart(group, live, policy));
@@ -206,12 +218,17 @@ public final class Elections implements LeaderTask {
         if (decision instanceof Decision.Accepted<Election> accepted) {
             noteCause(group, accepted);
             if (!accepted.records().isEmpty() && !waitsForLease(group, accepted)) {
-                log.append(accepted.records());
+                log.append(recordsOf(group, accepted));
                 noteResult(accepted.result().group());
             }
         } else {
             noteFailure(group);
         }
+    }
+
+    /** All that must be recorded with this election. */
+    List<MetadataRecord> recordsOf(BrokerGroup group, Decision.Accepted<Election> election) {
+        return marks.withElection(group, election.records());
     }
 
     /** Whether the election must wait for the lease of the master that it replaces; the group is looked at again then. */

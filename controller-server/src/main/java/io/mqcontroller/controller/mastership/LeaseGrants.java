@@ -67,6 +67,10 @@ public final class LeaseGrants {
         if (!records.isEmpty()) {
             log.append(records);
         }
+        if (group.promotion().isPresent()) {
+            // With this lease the master accepts writes that the former members lack.
+            log.append(List.of(new MetadataRecord.PromotionChanged(group.key(), Optional.empty())));
+        }
         LeaseSettings length = leases.grantable(log.committed().metadata());
         leases.table().grant(group, heartbeat.ackRule(), length, clock.nowMs());
         observer.onLeaseGranted(group.key());

@@ -25,12 +25,13 @@ public final class LeaseTable {
 
     private final Map<GroupKey, Lease> leases = new HashMap<>();
 
+    /** The last masterEpoch of each group whose master has stopped taking writes under it. */
+    private final Map<GroupKey, Integer> stoppedEpochs = new HashMap<>();
+
     private static final class Lease {
         final BrokerId holder;
-        int masterEpoch;
         long untilMs = NEVER;
         long weakerUntilMs = NEVER;
-        boolean givenBack;
 
         /** End of the lease that this leader assumes, because an earlier one may have granted it. */
         long assumedUntilMs = NEVER;
@@ -76,12 +77,17 @@ public final class LeaseTable {
 
     /** Notes that the recorded master has stopped taking writes under its masterEpoch. */
     public void giveBack(BrokerGroup group) {
+        stoppedEpochs.put(group.key(), group.masterEpoch());
+        if (group.promotion().isPresent()) {
+            // It never had a lease. The one in this table is its predecessor's, which the next election must still
+            // honour.
+            return;
+        }
         Lease lease = underEpochOf(group);
         lease.untilMs = NEVER;
         lease.weakerUntilMs = NEVER;
         lease.lackingUntilMs.clear();
         lease.assumedUntilMs = NEVER;
-        lease.givenBack = true;
     }
 
     /**
@@ -98,11 +104,7 @@ public final class LeaseTable {
 
     /** Whether the recorded master has given its lease back under this masterEpoch. */
     public boolean isGivenBack(BrokerGroup group) {
-        Lease lease = leases.get(group.key());
-        return lease != null
-                && group.isMaster(lease.holder)
-                && lease.masterEpoch == group.masterEpoch()
-                && lease.givenBack;
+        return stoppedEpochs.getOrDefault(group.key(), -1) == group.masterEpoch();
     }
 
     /** Whether the recorded master may be acknowledging with less than all of its SyncStateSet. */
@@ -143,11 +145,13 @@ public final class LeaseTable {
     /** Forgets a removed group. */
     public void forget(GroupKey group) {
         leases.remove(group);
+        stoppedEpochs.remove(group);
     }
 
     /** Forgets all leases, when this member stops leading. */
     public void clear() {
         leases.clear();
+        stoppedEpochs.clear();
     }
 
     /** One process may have had leases under two epochs, so leases of the same holder stay. */
@@ -157,10 +161,6 @@ public final class LeaseTable {
         if (lease == null || !lease.holder.equals(master)) {
             lease = new Lease(master);
             leases.put(group.key(), lease);
-        }
-        if (lease.masterEpoch != group.masterEpoch()) {
-            lease.masterEpoch = group.masterEpoch();
-            lease.givenBack = false;
         }
         return lease;
     }

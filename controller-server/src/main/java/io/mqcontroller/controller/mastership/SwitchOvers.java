@@ -7,6 +7,7 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -177,13 +178,17 @@ public final class SwitchOvers implements LeaderTask {
             return Optional.of("NOT_IN_SYNC: replica " + to + " is not in the SyncStateSet "
                     + group.syncStateSet().describeMembers() + " of " + group.key());
         }
-        if (!live.of(to).mayBeMaster() || live.of(to).fitness() == Fitness.UNFIT) {
+        Candidates candidates = new Candidates(group, live);
+        if (!live.of(to).mayBeMaster() || live.of(to).fitness() == Fitness.UNFIT || !candidates.isClean(to)) {
             return Optional.of("NOT_ELIGIBLE: replica " + to + " of " + group.key() + ": "
                     + EligibilityReport.explain(group, live, to, agents.unfit(new ReplicaKey(group.key(), to)))
                             .text());
         }
         if (group.replicas().get(to).drained()) {
             return Optional.of("DRAINED: replica " + to + " of " + group.key() + " is being drained; undrain it first");
+        }
+        if (!request.mayLose() && candidates.lacksBacklog(to)) {
+            return Optional.of(EligibilityReport.lacksBacklog(group, live, to));
         }
         return Optional.empty();
     }

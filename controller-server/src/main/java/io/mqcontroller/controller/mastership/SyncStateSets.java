@@ -39,6 +39,7 @@ public final class SyncStateSets implements LeaderTask {
     private final ReplicaLiveness liveness;
     private final Elections elections;
     private final LogContradictions logs;
+    private final LogMarks marks;
     private final ControllerObserver observer;
     private final Map<GroupKey, List<Waiting>> waiting = new HashMap<>();
 
@@ -55,6 +56,7 @@ public final class SyncStateSets implements LeaderTask {
             ReplicaLiveness liveness,
             Elections elections,
             LogContradictions logs,
+            LogMarks marks,
             ControllerObserver observer) {
         this.settings = settings;
         this.clock = clock;
@@ -62,6 +64,7 @@ public final class SyncStateSets implements LeaderTask {
         this.liveness = liveness;
         this.elections = elections;
         this.logs = logs;
+        this.marks = marks;
         this.observer = observer;
     }
 
@@ -121,12 +124,15 @@ public final class SyncStateSets implements LeaderTask {
             }
             refuse(asked.answer, refused.refusal(), refused.message());
         } else {
-            accept(group.key(), (Decision.Accepted<AlterSyncStateSet.Altered>) decision, asked.answer);
+            accept(group, (Decision.Accepted<AlterSyncStateSet.Altered>) decision, asked.answer);
         }
     }
 
     private void accept(
-            GroupKey key, Decision.Accepted<AlterSyncStateSet.Altered> accepted, Consumer<Reply<RoleView>> answer) {
+            BrokerGroup before,
+            Decision.Accepted<AlterSyncStateSet.Altered> accepted,
+            Consumer<Reply<RoleView>> answer) {
+        GroupKey key = before.key();
         Reply<RoleView> reply = new Reply.Done<>(RoleViews.of(accepted.result().group(), liveness));
         if (accepted.records().isEmpty()) {
             log.confirm(answer, reply);
@@ -136,6 +142,7 @@ public final class SyncStateSets implements LeaderTask {
             noteSettled(key);
         }
         settlements.remove(key);
+        marks.onJoining(before, accepted.result().group().syncStateSet());
         log.append(accepted.records(), answer, reply);
     }
 

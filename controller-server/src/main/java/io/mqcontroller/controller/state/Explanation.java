@@ -43,12 +43,15 @@ public record Explanation(Optional<Why> why, SortedMap<String, String> values, S
         RESIGNED,
         LEARNER,
         NOT_IN_SET,
+        LOG_LOST,
         DRAINED,
 
         NEVER_ELECTED,
         SET_EMPTY,
         SET_DEAD,
         SET_UNFIT,
+        SET_LOST,
+        ELECTION_WAITS,
         FIRST_ELECTION_WAITS,
         LEASE_RUNS,
 

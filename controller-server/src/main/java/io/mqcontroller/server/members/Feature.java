@@ -12,7 +12,10 @@ public enum Feature {
             "a new leader knows which groups need not wait for the lease of a lost master"),
     PARTED_LOGS(
             ControllerCore.KNOWS_PARTED_LOGS,
-            "a replica with messages that its master lacks is remembered, and kept out of the set");
+            "a replica with messages that its master lacks is remembered, and kept out of the set"),
+    LOG_MARKS(
+            ControllerCore.KNOWS_LOG_MARKS,
+            "a replica that returns with less than it had is not elected, and former members stay electable");
 
     private final String capability;
     private final String meaning;

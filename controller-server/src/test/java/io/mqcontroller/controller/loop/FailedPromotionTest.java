@@ -20,6 +20,7 @@ import io.mqcontroller.controller.replication.SnapshotCodec;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 /** Tests what the leader does when an elected replica does not become master. */
 class FailedPromotionTest {
     private static final String CAUSE = "its switch to master failed: disk";
+
+    private static final Candidacy AWAITS_LEASE = new Candidacy(-1, -1, -1, false, true);
 
     private final CoreHarness h = CoreHarness.leading();
     private final Agents agents = new Agents(h);
@@ -46,6 +49,7 @@ class FailedPromotionTest {
         for (Agent agent : members) {
             agent.rule = rule;
             agent.broker.maxOffset = 1_000;
+            agent.candidacy = AWAITS_LEASE;
             agent.handOver = new HandOverReport(true, 0, Optional.empty(), "");
         }
         one.status = Agents.status(List.of(Agents.slave(2, 0), Agents.slave(3, 0)));
@@ -85,13 +89,11 @@ class FailedPromotionTest {
         return h.group("g").masterEpoch();
     }
 
-    private static void givesBack(Agent agent, int noWritesSinceEpoch) {
+    private static void givesBack(Agent agent) {
         agent.fenced = true;
         agent.resigns = true;
         agent.unfit = CAUSE;
-        agent.promotion = new PromotionReport(false, noWritesSinceEpoch);
         agent.beat();
-        agent.promotion = PromotionReport.NONE;
     }
 
     private void isMaster(Agent agent) {
@@ -147,7 +149,7 @@ class FailedPromotionTest {
         one.unfit = "it lacks the metadata of its master";
         one.beat();
         int failedEpoch = epoch();
-        givesBack(two, failedEpoch);
+        givesBack(two);
         isMaster(one);
         assertEquals(failedEpoch + 1, epoch());
         assertEquals(Refusal.SWITCH_OVER_REFUSED, answer.refusal());
@@ -162,7 +164,7 @@ class FailedPromotionTest {
         one.broker.maxOffset = 900;
         one.register();
         one.beat();
-        givesBack(two, epoch());
+        givesBack(two);
         isMaster(three);
     }
 
@@ -172,14 +174,14 @@ class FailedPromotionTest {
         switchOverToTwo();
         h.follow(CoreHarness.OTHER);
         h.lead(7);
-        givesBack(two, epoch());
+        givesBack(two);
         isMaster(two);
         agents.pass(Agents.COUNTED_MS);
         isMaster(one);
     }
 
     @Test
-    void aLeaderThatKnowsTheElectionOnlyFromASnapshotRestoresNothing() throws IOException {
+    void aLeaderThatKnowsTheElectionOnlyFromASnapshotGivesTheRoleBack() throws IOException {
         group(AckRule.ALL_IN_SYNC);
         switchOverToTwo();
         h.follow(CoreHarness.OTHER);
@@ -187,16 +189,18 @@ class FailedPromotionTest {
         SnapshotCodec.write(h.core.state(), snapshot);
         h.deliver(new ControllerEvent.Restore(new ByteArrayInputStream(snapshot.toByteArray()), failure -> {}));
         h.lead(7);
-        givesBack(two, epoch());
+        givesBack(two);
         agents.pass(Agents.COUNTED_MS);
-        hasNoMaster(2);
+        isMaster(one);
     }
 
     @Test
     void aMasterThatMayHaveAcceptedAWriteIsNotReplacedFromThePreviousSet() {
         group(AckRule.WEAKER);
         switchOverToTwo();
-        givesBack(two, 0);
+        two.fenced = false;
+        two.beat();
+        givesBack(two);
         hasNoMaster(2);
     }
 
@@ -204,24 +208,22 @@ class FailedPromotionTest {
     void writesUnderAnEarlierEpochOfTheSameWinnerCount() {
         group(AckRule.WEAKER);
         switchOverToTwo();
+        two.fenced = false;
+        two.beat();
+        two.fenced = true;
         two.register();
         two.beat();
         isMaster(two);
-        givesBack(two, epoch());
+        givesBack(two);
         hasNoMaster(2);
     }
 
     @Test
-    void aWinnerThatWasTakenForDeadInBetweenStillRestoresTheSet() {
+    void aWinnerThatFallsSilentIsReplacedByTheOldMaster() {
         group(AckRule.WEAKER);
         switchOverToTwo();
-        int firstEpoch = epoch();
         two.freeze();
         agents.pass(3_000);
-        hasNoMaster(2);
-        two.beat();
-        isMaster(two);
-        givesBack(two, firstEpoch);
         isMaster(one);
     }
 
@@ -229,9 +231,9 @@ class FailedPromotionTest {
     void afterAFailoverTheNextMemberIsElectedAndThenTheSetWaitsForAnyMember() {
         group(AckRule.ALL_IN_SYNC);
         failOverToTwo();
-        givesBack(two, epoch());
+        givesBack(two);
         isMaster(three);
-        givesBack(three, epoch());
+        givesBack(three);
         agents.pass(Agents.COUNTED_MS);
         hasNoMaster(1, 2, 3);
         one.beat();
@@ -245,23 +247,23 @@ class FailedPromotionTest {
         three.register();
         three.beat();
         failOverToTwo();
-        givesBack(two, epoch());
+        givesBack(two);
         isMaster(two);
         agents.pass(Agents.COUNTED_MS);
         isMaster(three);
     }
 
     @Test
-    void aReplicaThatWasOutsideTheSetOrWasEmptiedStaysOutside() {
+    void aReplicaThatWasOutsideTheSetOrWasEmptiedIsNotElected() {
         group(AckRule.ALL_IN_SYNC);
         agents.inSync("g", 1, 2);
         failOverToTwo();
         one.broker.maxOffset = 0;
         one.register();
         one.beat();
-        givesBack(two, epoch());
-        agents.pass(Agents.COUNTED_MS);
-        hasNoMaster(2);
+        givesBack(two);
+        agents.pass(30_000);
+        hasNoMaster(1, 2);
     }
 
     @Test
@@ -271,6 +273,7 @@ class FailedPromotionTest {
         three = agents.unregistered("g", 3);
         two.broker.maxOffset = 500;
         one.fenced = true;
+        one.candidacy = AWAITS_LEASE;
         one.broker.maxOffset = 0;
         three.broker.maxOffset = 0;
         for (Agent agent : List.of(one, two, three)) {
@@ -282,7 +285,7 @@ class FailedPromotionTest {
             }
         }
         isMaster(one);
-        givesBack(one, epoch());
+        givesBack(one);
         isMaster(three);
     }
 
@@ -294,7 +297,7 @@ class FailedPromotionTest {
         h.pass(600);
         handOver();
         assertTrue(h.ask(RequestHandler::drain, drain).value().replicas().get(0).master());
-        givesBack(two, epoch());
+        givesBack(two);
         isMaster(one);
         Drained.One drained =
                 h.ask(RequestHandler::drain, drain).value().replicas().get(0);

@@ -10,6 +10,7 @@ import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.Candidacy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,8 @@ class LeaseWaitTest extends LeaseScenario {
         pair(AckRule.ALL_IN_SYNC);
         master.beat();
         slave.register();
+        slave.broker.maxOffset = 100;
+        slave.candidacy = new Candidacy(0, 100, 0, true, true);
         slave.beat();
         master.kill();
         isReplacedOnlyWhenTheLeaseIsOver(TWO);
@@ -339,6 +342,8 @@ class LeaseWaitTest extends LeaseScenario {
         leaderAndMasterDie();
         slave.register();
         slave.registeredMs = 0;
+        slave.broker.maxOffset = 100;
+        slave.candidacy = new Candidacy(0, 100, 0, true, true);
         isReplacedOnlyWhenTheLeaseIsOver(TWO);
     }
 

@@ -11,7 +11,9 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
 import io.mqcontroller.raft.core.Bytes;
@@ -221,6 +223,38 @@ class RecordCodecTest {
         assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
     }
 
+    /** What version 7 of the records added. */
+    private static final DecidedBatch WITH_MARKS = new DecidedBatch(
+            7,
+            9,
+            List.of(
+                    new MetadataRecord.ReplicaLogMarked(GROUP, new BrokerId(1), new LogMark(28_140, 16_384, 1, false)),
+                    new MetadataRecord.ReplicaLogMarked(GROUP, new BrokerId(2), new LogMark(0, 0, 0, true)),
+                    new MetadataRecord.PromotionChanged(GROUP, Optional.empty()),
+                    new MetadataRecord.PromotionChanged(
+                            GROUP,
+                            Optional.of(new Promotion(CoreHarness.ids(1), Optional.of(new BrokerId(1)), true)))));
+
+    @Test
+    void bytesOfRecordsAboutMarksStayAsTheyWereFirstWritten() throws IOException {
+        assertEquals(
+                golden("records-v7.hex"),
+                HexFormat.of().formatHex(RecordCodec.encode(WITH_MARKS).toByteArray()));
+        assertEquals(WITH_MARKS, RecordCodec.decode(Bytes.wrap(HexFormat.of().parseHex(golden("records-v7.hex")))));
+    }
+
+    @Test
+    void bytesOfASnapshotWithMarksStayAsTheyWereFirstWritten() throws IOException {
+        ReplicatedState state = ReplicatedState.EMPTY
+                .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
+                .replay(new DecidedBatch(7, 2, WITH_MARKS.records()));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotCodec.write(state, out);
+        assertEquals(golden("snapshot-v7.hex"), HexFormat.of().formatHex(out.toByteArray()));
+        byte[] bytes = HexFormat.of().parseHex(golden("snapshot-v7.hex"));
+        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(bytes)));
+    }
+
     @Test
     void aSnapshotWithoutAckRulesCanBeReadByVersionsBefore() throws IOException {
         ReplicatedState state = ReplicatedState.EMPTY
@@ -283,12 +317,12 @@ class RecordCodecTest {
 
     @Test
     void goldenBytesHaveEveryKindOfRecord() {
-        Set<Class<?>> written = Stream.of(ALL, WITH_LEASE, WITH_DRAIN, WITH_ACK_RULE, WITH_PARTED_LOG)
+        Set<Class<?>> written = Stream.of(ALL, WITH_LEASE, WITH_DRAIN, WITH_ACK_RULE, WITH_PARTED_LOG, WITH_MARKS)
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         List<Class<?>> kinds = kindsOf(MetadataRecord.class).toList();
-        assertEquals(11, kinds.size());
+        assertEquals(13, kinds.size());
         kinds.forEach(kind -> assertTrue(written.contains(kind), kind + " has no golden bytes"));
     }
 

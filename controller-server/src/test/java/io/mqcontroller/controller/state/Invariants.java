@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.state;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
@@ -57,7 +56,9 @@ public final class Invariants {
         assertTrue(changed.masterEpoch() > was.masterEpoch(), "C2: " + changed);
         changed.master().ifPresent(master -> {
             boolean inSync = !was.everElected() || was.syncStateSet().contains(master);
-            assertEquals(!inSync, changed.unclean(), "an unclean election is called one: " + changed);
+            boolean doubted = was.replicas().get(master).mark().hasRestarted();
+            assertTrue(
+                    inSync != changed.unclean() || inSync && doubted, "an unclean election is called one: " + changed);
             assertTrue(inSync || unclean, "C3: " + changed);
             BrokerId other = masters.put(new Reign(changed.group(), changed.masterEpoch()), master);
             assertTrue(other == null, "C1: " + changed + " and " + other);

@@ -1,0 +1,330 @@
+package io.mqcontroller.controller.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.controller.api.ControllerService.Drain;
+import io.mqcontroller.controller.api.ControllerService.Elected;
+import io.mqcontroller.controller.api.ControllerService.GroupQuery;
+import io.mqcontroller.controller.api.ControllerService.SwitchOver;
+import io.mqcontroller.controller.api.GroupDetails;
+import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.decide.UncleanPolicy;
+import io.mqcontroller.controller.liveness.LivenessSettings;
+import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.loop.CoreHarness.Answer;
+import io.mqcontroller.controller.loop.CoreHarness.Broker;
+import io.mqcontroller.controller.replication.SnapshotCodec;
+import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Explanation.Why;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests which replicas are elected after restarts, after an election whose winner never began, and with partial logs. */
+class CandidatesTest {
+    private static final long WAIT_MS = LivenessSettings.DEFAULT.restartWaitMs();
+    private static final long END = 1_000;
+    private static final long FLUSHED = 800;
+
+    private CoreHarness h = CoreHarness.leading();
+    private Agents agents = new Agents(h);
+    private Agent one;
+    private Agent two;
+    private Agent three;
+
+    private void group(int size) {
+        List<Agent> members = agents.group("g", size);
+        one = members.get(0);
+        two = members.get(1);
+        three = members.get(size - 1);
+        for (Agent agent : members) {
+            agent.rule = AckRule.ALL_IN_SYNC;
+            agent.handOver = new HandOverReport(true, 0, Optional.empty(), "");
+            agent.broker.maxOffset = END;
+            agent.candidacy = new Candidacy(0, FLUSHED, 0, false, true);
+        }
+        one.status = Agents.status(List.of(Agents.slave(2, 0), Agents.slave(3, 0)));
+        agents.pass(Agents.COUNTED_MS + 3_000);
+    }
+
+    /** All brokers and controllers go down together, and a controller starts from its snapshot. */
+    private void powerCut() throws IOException {
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        SnapshotCodec.write(h.core.state(), snapshot);
+        List<Agent> before = agents.all;
+        h = new CoreHarness();
+        h.deliver(new ControllerEvent.Restore(new ByteArrayInputStream(snapshot.toByteArray()), failure -> {}));
+        h.lead(7);
+        agents = new Agents(h);
+        for (Agent old : before) {
+            agents.unregistered("g", old.broker.id).freeze();
+        }
+        one = agents.all.get(0);
+        two = agents.all.get(1);
+    }
+
+    private static void returns(Agent agent, long maxOffset, boolean tailKept) {
+        agent.broker.maxOffset = maxOffset;
+        agent.broker.beating = true;
+        agent.candidacy = new Candidacy(0, maxOffset, 0, tailKept, true);
+        agent.fenced = true;
+        agent.register();
+        agent.beat();
+        agent.fenced = false;
+    }
+
+    private void bothDie() {
+        two.kill();
+        one.kill();
+        agents.pass(3_000);
+    }
+
+    private void isMaster(Agent agent) {
+        assertEquals(Optional.of(agent.id()), h.group("g").master());
+    }
+
+    private void waits(Why why) {
+        assertEquals(Optional.empty(), h.group("g").master());
+        assertEquals(
+                Optional.of(why), details().trouble().why(), details().trouble().text());
+    }
+
+    private GroupDetails details() {
+        return h.ask(RequestHandler::groups, new GroupQuery("", "g", Optional.empty(), 0))
+                .value()
+                .groups()
+                .get(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, FLUSHED - 1})
+    void anEmptyOrRolledBackStoreWaitsForAMemberThatHasEverythingEvenUnderNewControllers(long left) throws IOException {
+        group(2);
+        powerCut();
+        returns(two, left, true);
+        agents.pass(3 * WAIT_MS);
+        waits(Why.SET_LOST);
+        assertEquals(
+                Optional.of(Why.LOG_LOST),
+                details().replicas().get(1).notElectable().why());
+        assertTrue(h.designate("g", 2).message().contains("less than it had"));
+        returns(one, END, false);
+        isMaster(one);
+    }
+
+    @Test
+    void aMasterThatRestartsEmptyLosesItsRoleEvenIfItIsTheOnlyMember() {
+        group(2);
+        agents.inSync("g", 1);
+        returns(one, 0, true);
+        agents.pass(3 * WAIT_MS);
+        waits(Why.SET_LOST);
+    }
+
+    @Test
+    void anEmptiedSlaveIsElectableAgainWhenItHasCaughtUp() {
+        group(2);
+        returns(two, 0, true);
+        agents.pass(1_000);
+        assertTrue(switchOver(two, true).message().startsWith("NOT_ELIGIBLE: "));
+        two.broker.maxOffset = END;
+        agents.pass(3_000);
+        one.kill();
+        agents.pass(100);
+        isMaster(two);
+    }
+
+    @Test
+    void theLongestLogWinsAsSoonAsAllMembersAreBackWhateverTheirEpochFilesSay() {
+        group(2);
+        bothDie();
+        one.broker.epoch = 1;
+        returns(one, END - 100, false);
+        agents.pass(WAIT_MS / 2);
+        waits(Why.ELECTION_WAITS);
+        returns(two, END - 50, false);
+        isMaster(two);
+    }
+
+    @Test
+    void theWaitForOtherMembersIsBounded() {
+        group(2);
+        bothDie();
+        returns(two, END - 100, false);
+        agents.pass(WAIT_MS - 10);
+        waits(Why.ELECTION_WAITS);
+        agents.pass(10);
+        isMaster(two);
+        assertEquals("g MASTER_MISSING 2", h.observer.elections.get(h.observer.elections.size() - 1));
+    }
+
+    @Test
+    void anOperatorEndsTheWait() {
+        group(2);
+        bothDie();
+        returns(two, END - 100, false);
+        h.designate("g", 2).value();
+        isMaster(two);
+    }
+
+    @Test
+    void aMemberThatCanHaveLostNothingIsElectedImmediately() {
+        group(2);
+        bothDie();
+        returns(two, END, true);
+        isMaster(two);
+    }
+
+    @Test
+    void aGracefulStopDoesNotHideThePowerCutBeforeIt() {
+        group(2);
+        bothDie();
+        returns(two, END, false);
+        returns(two, END, true);
+        waits(Why.ELECTION_WAITS);
+    }
+
+    @Test
+    void aSlaveThatMerelyLagsIsElectedImmediately() {
+        group(2);
+        one.broker.maxOffset = 100 * END;
+        agents.pass(3_000);
+        one.kill();
+        agents.pass(100);
+        isMaster(two);
+    }
+
+    @Test
+    void uncleanElectionsTakeALostLogButSaySo() {
+        h = new CoreHarness(new UncleanPolicy());
+        h.lead(1);
+        agents = new Agents(h);
+        group(2);
+        bothDie();
+        returns(two, 0, true);
+        isMaster(two);
+        assertTrue(h.observer.elections.contains("g MASTER_MISSING 2 unclean"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, END - 1})
+    void anUnmodifiedBrokerMustReturnWithWhatItReportedLongAgo(long left) {
+        h.group("g", 2);
+        h.brokers.values().forEach(broker -> broker.maxOffset = END);
+        h.pass(left == 0 ? 3_000 : 20_000);
+        Broker slave = h.broker("g", 2);
+        h.kill(slave);
+        h.kill(h.broker("g", 1));
+        h.pass(100);
+        slave.maxOffset = left;
+        slave.beating = true;
+        h.register(slave);
+        h.pass(3 * WAIT_MS);
+        waits(Why.SET_LOST);
+    }
+
+    @Test
+    void aWinnerThatNeverAnswersLeavesTheFormerMembersElectable() throws IOException {
+        group(2);
+        two.freeze();
+        one.kill();
+        agents.pass(100);
+        isMaster(two);
+        powerCut();
+        agents.pass(6_000);
+        waits(Why.SET_DEAD);
+        assertEquals(CoreHarness.ids(1, 2), h.group("g").syncStateSet().members());
+        returns(one, END, true);
+        isMaster(one);
+    }
+
+    @Test
+    void theThirdReplicaTakesOverWhenTheMasterAndItsSuccessorDieTogether() {
+        group(3);
+        two.freeze();
+        one.kill();
+        agents.pass(100);
+        isMaster(two);
+        agents.pass(Agents.LEASE_MS);
+        isMaster(three);
+    }
+
+    @Test
+    void aWinnerThatDoesNotWaitForItsLeaseMayHaveWritten() {
+        group(3);
+        three.candidacy = Candidacy.UNKNOWN;
+        three.broker.priority = 1;
+        agents.pass(2_000);
+        three.freeze();
+        one.kill();
+        agents.pass(6_000);
+        waits(Why.SET_DEAD);
+        assertEquals(CoreHarness.ids(3), h.group("g").syncStateSet().members());
+    }
+
+    @Test
+    void nothingIsMarkedBeforeAllControllersKnowTheRecords() {
+        h.raft.allKnow = false;
+        group(2);
+        assertFalse(h.group("g").hasMarks());
+        h.raft.allKnow = true;
+        agents.pass(2_000);
+        h.raft.allKnow = false;
+        one.broker.maxOffset = 2 * END;
+        agents.pass(2_000);
+        assertEquals(
+                2 * END, h.group("g").replicas().get(one.id()).mark().writtenOffset(), "one controller may be down");
+    }
+
+    @Test
+    void aReplicaThatLacksUnconsumedMessagesIsTheLastChoice() {
+        group(3);
+        two.candidacy = new Candidacy(500, FLUSHED, 500, false, true);
+        two.broker.priority = 1;
+        two.beat();
+        one.kill();
+        agents.pass(100);
+        isMaster(three);
+    }
+
+    @Test
+    void noPlannedChangeGoesToAReplicaThatLacksUnconsumedMessagesUnlessTheLossIsAllowed() {
+        group(2);
+        two.candidacy = new Candidacy(500, FLUSHED, 500, false, true);
+        two.beat();
+        assertTrue(switchOver(two, false).message().startsWith("LACKS_BACKLOG: "));
+        assertTrue(h.designate("g", 2).message().startsWith("LACKS_BACKLOG: "));
+        Drain drain = new Drain(Optional.of(CoreHarness.key("g")), Optional.of(new BrokerId(1)), "", true);
+        h.ask(RequestHandler::drain, drain).value();
+        agents.pass(1_000);
+        assertTrue(h.ask(RequestHandler::drain, drain)
+                .value()
+                .replicas()
+                .get(0)
+                .hindrance()
+                .startsWith("LACKS_BACKLOG: "));
+        assertTrue(switchOver(two, true).isWaiting());
+    }
+
+    @Test
+    void aLaterBeginningIsHarmlessOnceTheMessagesBeforeItAreConsumed() {
+        group(2);
+        two.candidacy = new Candidacy(500, FLUSHED, 500, false, true);
+        one.candidacy = new Candidacy(0, FLUSHED, 500, false, true);
+        agents.pass(500);
+        assertTrue(switchOver(two, false).isWaiting());
+    }
+
+    private Answer<Elected> switchOver(Agent to, boolean mayLose) {
+        return h.ask(RequestHandler::switchOver, new SwitchOver(CoreHarness.ref("g"), to.id(), 3_000, 1_000, mayLose));
+    }
+}

@@ -85,6 +85,10 @@ public final class LogAlignment {
     /** Nothing is truncated for a mismatch: only an operator can know which of the two logs is the group's. */
     private void requireCommonHistory(long commonEnd) throws IOException, InterruptedException, ImpossibleException {
         OptionalLong last = mine.lastIntactMessage(commonEnd);
+        if (last.isEmpty() && mine.begin() < commonEnd) {
+            // The first message of a foreign log may be longer than all that a young master has.
+            last = mine.lastIntactMessage(mine.begin() + Math.max(0, mine.sizeAt(mine.begin())));
+        }
         // The master's file may expire meanwhile, so its beginning is read last.
         if (last.isPresent() && !isCommon(last.getAsLong()) && last.getAsLong() >= master.begin()) {
             throw new ImpossibleException(
@@ -111,7 +115,9 @@ public final class LogAlignment {
             return new Plan(end, end, myEpochs, true);
         }
         long keep = goesOn ? commonEnd(sameUntil, end, theirs) : 0;
-        if (keep == 0 && end > 0 && isFromBefore(myEpochs, theirs.starts())) {
+        // A replica that joined after files had expired also lacks the first epoch, but it shares a later one with its
+        // master.
+        if (keep == 0 && end > 0 && !proven && isFromBefore(myEpochs, theirs.starts())) {
             throw new ImpossibleException(
                     "it has messages from before there were controllers, and its master was started without any."
                             + " To keep them, stop the master and elect this replica; to drop them, stop it, empty its store but for"

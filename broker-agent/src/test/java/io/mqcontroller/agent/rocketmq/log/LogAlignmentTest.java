@@ -35,6 +35,14 @@ class LogAlignmentTest {
                 "who was elected had messages, too");
     }
 
+    @Test
+    void aReplicaThatJoinedLateAndWasAwayForLongReplicatesAgainFromTheStart() {
+        NumberLog late = new NumberLog(2, List.of(0L, 0L, 3L), List.of(new Start(2, 1)), false);
+        NumberLog master =
+                new NumberLog(4, List.of(0L, 0L, 0L, 0L, 5L), List.of(new Start(1, 0), new Start(2, 1)), true);
+        assertEquals(Optional.of(new Aligned(0, List.of(), true)), late.alignedWith(master));
+    }
+
     /** Each group begins with epoch 1 at offset 0. */
     @Test
     void equalEpochsWithOtherMessagesAreNeitherAcceptedNorTruncated() {

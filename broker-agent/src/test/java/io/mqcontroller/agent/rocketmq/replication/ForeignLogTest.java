@@ -72,6 +72,16 @@ class ForeignLogTest extends StoreScenario {
     }
 
     @Test
+    void aForeignMessageThatIsLongerThanTheMastersLogIsRejected() throws Exception {
+        slave.lead(1, Set.of(2L));
+        slave.write("b".repeat((int) master.ranges().end()), 1);
+
+        slave.follow(master, 1);
+
+        assertTrue(awaitProblem().contains("has another history"), slave::toString);
+    }
+
+    @Test
     void anotherFileSizeIsRejectedWithTheValueToWrite() throws Exception {
         slave.store().getMessageStoreConfig().setMappedFileSizeCommitLog(2 * StoreReplica.FILE_BYTES);
 

@@ -23,6 +23,11 @@ record BrokerQueueHost(Supplier<RemotingClient> client, BrokerTables tables) imp
     }
 
     @Override
+    public boolean hasAllTopics() {
+        return tables.complete();
+    }
+
+    @Override
     public void rewindConsumers(QueueId queue) {
         tables.rewindConsumers(queue.topic(), queue.number());
     }

@@ -1,12 +1,13 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
@@ -113,19 +114,20 @@ public record QueueStorage(DefaultMessageStore store) {
                 throw new IOException(e);
             }
         } else {
-            List<MappedFile> files =
-                    List.copyOf(StoreInternals.filesOf(queue).orElseThrow().getMappedFiles());
+            MappedFileQueue stored = StoreInternals.filesOf(queue).orElseThrow();
+            File directory = new File(stored.getStorePath());
+            List<MappedFile> files = List.copyOf(stored.getMappedFiles());
             ((ConsumeQueueStore) store.getQueueStore()).destroy(queue);
             // RocketMQ leaves a file that is being read, and the next queue of this name would take over its entries.
             for (MappedFile file : files) {
                 Files.deleteIfExists(Path.of(file.getFileName()));
             }
+            UtilAll.deleteEmptyDirectory(directory);
+            UtilAll.deleteEmptyDirectory(directory.getParentFile());
         }
-        // The topic's map stays even if it is empty: a reader may be about to add a queue to it.
-        Map<Integer, ConsumeQueueInterface> siblings =
-                store.getConsumeQueueTable().get(topic);
-        if (siblings != null) {
+        store.getConsumeQueueTable().computeIfPresent(topic, (name, siblings) -> {
             siblings.remove(number);
-        }
+            return siblings.isEmpty() ? null : siblings;
+        });
     }
 }

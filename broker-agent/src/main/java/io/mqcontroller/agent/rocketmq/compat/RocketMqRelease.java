@@ -25,6 +25,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         BUSY_TRANSACTION_METRICS(Span.BEFORE, 5, 5, 1),
         /** Authorization rejects a request whose code has no resource. */
         REJECTS_REQUESTS_WITHOUT_RESOURCE(Span.FROM, 5, 5, 1),
+        DELETES_TOPIC_LISTS(Span.FROM, 5, 5, 1),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),
         QUEUES_WRITTEN_TWICE(Span.FROM, 5, 3, 2),

@@ -11,7 +11,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** Requests the states and entries of a master's queues. Each call blocks. */
-record MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId) {
+record MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId) implements RebuildPlan.Source {
     /** Empty: the master does not replicate its queues. */
     Optional<QueueProtocol.States> states(QueueProtocol.StatesRequest request) throws Exception {
         RemotingCommand response = call(AgentRequest.QUEUE_STATES, request::write);
@@ -20,7 +20,8 @@ record MasterQueues(QueueHost host, String address, GroupIdentity group, long sl
                 : Optional.of(QueueProtocol.States.read(bodyOf(response)));
     }
 
-    List<QueueEntry> entries(QueueId queue, long from) throws Exception {
+    @Override
+    public List<QueueEntry> entries(QueueId queue, long from) throws Exception {
         QueueProtocol.EntriesRequest request = new QueueProtocol.EntriesRequest(queue, from);
         return QueueProtocol.Entries.read(bodyOf(call(AgentRequest.QUEUE_ENTRIES, request::write)))
                 .entries();

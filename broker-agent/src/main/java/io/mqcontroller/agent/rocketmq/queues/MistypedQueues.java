@@ -4,7 +4,11 @@ import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -13,52 +17,57 @@ import org.apache.rocketmq.store.config.StorePathConfigHelper;
 
 /**
  * Sets aside the queues whose type contradicts their topic, before the store is loaded. RocketMQ does not start with them. A slave has
- * such queues after it built them without the topic's attributes, or crashed between the change of a topic and the rebuild. The
- * messages stay in the commit log, and the comparison with the master restores the queues.
+ * such queues after it built them without the topic's attributes, or stopped between the change of a topic and the rebuild. They are
+ * rebuilt from the commit log, because this replica may be elected before it meets a master.
  */
 final class MistypedQueues {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private MistypedQueues() {}
 
-    static void setAside(DefaultMessageStore store, StoreQueues queues) throws IOException {
+    static void setAside(DefaultMessageStore store, StoreQueues queues) throws Exception {
         if (new QueueStorage(store).isRocksDb()) {
             return;
         }
         String root = store.getMessageStoreConfig().getStorePathRootDir();
-        setAside(Path.of(StorePathConfigHelper.getStorePathConsumeQueue(root)), queues::createsBatchQueues);
-        setAside(
-                Path.of(StorePathConfigHelper.getStorePathBatchConsumeQueue(root)),
-                topic -> !queues.createsBatchQueues(topic));
+        Map<Path, QueueId> mistyped =
+                find(StorePathConfigHelper.getStorePathConsumeQueue(root), queues::createsBatchQueues);
+        mistyped.putAll(find(
+                StorePathConfigHelper.getStorePathBatchConsumeQueue(root), topic -> !queues.createsBatchQueues(topic)));
+        // A topic without a configuration was deleted.
+        QueueRebuild.planFromLog(
+                store,
+                mistyped.values().stream()
+                        .filter(id -> store.getTopicConfig(id.topic()).isPresent())
+                        .collect(Collectors.toSet()));
+        for (Path queue : mistyped.keySet()) {
+            // RocketMQ ignores a name that is no number, and an operator can undo the renaming.
+            Path aside = queue.resolveSibling(queue.getFileName() + ".mistyped-" + System.currentTimeMillis());
+            Files.move(queue, aside);
+            LOG.warn("agent: {} does not have the queue.type of its topic, and was renamed to {}", queue, aside);
+        }
     }
 
-    private static void setAside(Path directory, Predicate<String> isMistyped) throws IOException {
+    private static Map<Path, QueueId> find(String directory, Predicate<String> isMistyped) throws IOException {
+        Map<Path, QueueId> found = new HashMap<>();
+        for (Path topic : children(Path.of(directory))) {
+            String name = topic.getFileName().toString();
+            for (Path queue : isMistyped.test(name) ? children(topic) : List.<Path>of()) {
+                String number = queue.getFileName().toString();
+                if (number.matches("\\d{1,9}")) {
+                    found.put(queue, new QueueId(name, Integer.parseInt(number)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static List<Path> children(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            return;
+            return List.of();
         }
-        try (Stream<Path> topics = Files.list(directory)) {
-            for (Path topic : topics.toList()) {
-                if (isMistyped.test(topic.getFileName().toString())) {
-                    renameQueues(topic);
-                }
-            }
-        }
-    }
-
-    /** Renames each queue's directory. RocketMQ ignores a name that is no number, and an operator can undo the renaming. */
-    private static void renameQueues(Path topic) throws IOException {
-        if (!Files.isDirectory(topic)) {
-            return;
-        }
-        try (Stream<Path> directories = Files.list(topic)) {
-            for (Path queue : directories.toList()) {
-                if (queue.getFileName().toString().matches("\\d+")) {
-                    Path aside = queue.resolveSibling(queue.getFileName() + ".mistyped-" + System.currentTimeMillis());
-                    Files.move(queue, aside);
-                    LOG.warn(
-                            "agent: {} does not have the queue.type of its topic, and was renamed to {}", queue, aside);
-                }
-            }
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.toList();
         }
     }
 }

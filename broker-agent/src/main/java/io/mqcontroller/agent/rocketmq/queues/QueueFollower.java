@@ -1,13 +1,8 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,49 +12,55 @@ import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
-/**
- * Compares a slave's queues with those of one master twice a second, and rebuilds the queues that differ. It keeps the master's states,
- * and compares only the queues that have changed on either side.
- */
+/** Compares a slave's queues with those of one master four times a second, and has the queues that differ rebuilt. */
 final class QueueFollower implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final String NOT_COMPARED = "its queues have not been compared with the master's yet";
-    private static final long PERIOD_MS = 500;
+    private static final long PERIOD_MS = 250;
+    /** How often a master that does not serve its queues is asked again; it may have been upgraded. */
+    private static final long UNSERVED_PERIOD_MS = 5_000;
+
     private static final long RETRY_MS = 100;
-    private static final long MAX_RETRY_MS = 60_000;
+    /** Below the time after which the master stops waiting for a silent slave. */
+    private static final long MAX_RETRY_MS = TimeUnit.NANOSECONDS.toMillis(SlaveComparisons.SILENCE_NANOS) / 2;
+
     private static final long POLL_NANOS = 1_000_000;
-    /** Bounds the time for which an election waits for a rebuild of many small queues. */
-    private static final int MAX_QUEUES_PER_REBUILD = 256;
+    private static final long NO_TARGET = -1;
 
     private final DefaultMessageStore store;
-    private final StoreQueues queues;
     private final MasterQueues master;
+    private final AdminQueues admin;
     private final QueueMaintenance maintenance;
+    private final QueueRepair repair;
     private final QueueScanner scanner;
-
-    private final Map<QueueId, QueueState> masterStates = new HashMap<>();
-    /** The queues that are not known to equal the master's up to their ends. */
-    private final Set<QueueId> open = new HashSet<>();
+    private final KnownStates known;
 
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicLong requested = new AtomicLong(1);
-    private QueueChanges.Cursor known = QueueChanges.Cursor.NONE;
-    /** A response for which the log has not been replicated yet; null: none. A slave that always lags still reaches it. */
-    private QueueProtocol.States awaited;
+    /** States for which the log has not been replicated yet; null: none. A slave that always lags still reaches them. */
+    private Pending pending;
 
-    private long awaitedRequest;
-    private long rebuildRetryMs = RETRY_MS;
+    /** The end of the log that a master which does not serve its queues had at first. */
+    private long catchUpTarget = NO_TARGET;
+
+    private long comparedMark = SlaveComparisons.NO_MARK;
+    private long repairRetryMs = RETRY_MS;
     private String failure = "";
     private volatile long completed;
     private volatile String problem = NOT_COMPARED;
     private volatile boolean ended;
 
+    /** @param request the last call of {@link #compareNow} before the states were requested */
+    private record Pending(QueueProtocol.States states, RebuildPlan.Source source, long request) {}
+
     QueueFollower(DefaultMessageStore store, StoreQueues queues, MasterQueues master, QueueMaintenance maintenance) {
         this.store = store;
-        this.queues = queues;
         this.master = master;
         this.maintenance = maintenance;
-        scanner = new QueueScanner(store);
+        admin = new AdminQueues(store, queues, master.host(), master.address());
+        repair = new QueueRepair(store, queues, maintenance, master.host());
+        scanner = new QueueScanner(store::getConsumeQueueTable);
+        known = new KnownStates(queues::view);
     }
 
     Optional<String> problem() {
@@ -71,6 +72,10 @@ final class QueueFollower implements Runnable {
         long request = requested.incrementAndGet();
         wakeUps.release();
         return () -> completed >= request;
+    }
+
+    MasterQueues master() {
+        return master;
     }
 
     /** No rebuild begins after this call. */
@@ -87,7 +92,7 @@ final class QueueFollower implements Runnable {
                 pauseMs = round();
                 failure = "";
             } catch (Exception | LinkageError | InternalError e) {
-                awaited = null;
+                pending = null;
                 pauseMs = onFailure(e);
             }
             try {
@@ -115,63 +120,79 @@ final class QueueFollower implements Runnable {
     /** Returns the time until the next round. */
     private long round() throws Exception {
         long request = requested.get();
-        boolean fresh = request > completed;
-        Optional<QueueProtocol.States> response = request(awaited == null && fresh);
+        maintenance.openAll();
+        // Also while states are pending: the request tells the master that this slave still compares.
+        Optional<QueueProtocol.States> response = requestStates(pending == null && request > completed);
         if (response.isEmpty()) {
+            return roundWithAdminRequests(request);
+        }
+        if (pending == null) {
+            take(new Pending(response.get(), master, request));
+        } else if (response.get().page().cursor().history() != known.cursor().history()) {
+            pending = null;
+        }
+        return comparePending();
+    }
+
+    private long roundWithAdminRequests(long request) throws Exception {
+        if (pending != null && pending.source() instanceof AdminQueues) {
+            return comparePending();
+        }
+        pending = null;
+        Optional<AdminQueues.Status> status = problem.isEmpty() ? Optional.empty() : admin.status();
+        if (status.isEmpty()) {
             maintenance.finishRebuild(() -> ended);
             problem = "";
             completed = request;
-            return PERIOD_MS;
+            return UNSERVED_PERIOD_MS;
         }
-        if (awaited == null) {
-            if (!take(response.get(), request)) {
-                return 0;
-            }
-        } else if (response.get().page().cursor().history() != known.history()) {
-            awaited = null;
+        if (catchUpTarget == NO_TARGET || catchUpTarget > status.get().logEnd()) {
+            catchUpTarget = status.get().logEnd();
+        }
+        if (store.getMaxPhyOffset() < catchUpTarget || !awaitDispatch(store.getConfirmOffset())) {
+            return RETRY_MS;
+        }
+        take(new Pending(admin.states(() -> ended), admin, request));
+        return comparePending();
+    }
+
+    private Optional<QueueProtocol.States> requestStates(boolean fresh) throws Exception {
+        return master.states(new QueueProtocol.StatesRequest(master.slaveId(), known.cursor(), comparedMark, fresh));
+    }
+
+    private void take(Pending response) {
+        known.onMasterChanges(response.states().page());
+        pending = response.states().page().complete() ? response : null;
+    }
+
+    private long comparePending() throws Exception {
+        if (pending == null || !awaitDispatch(pending.states().until())) {
             return 0;
         }
-        if (!awaitDispatch(awaited.until())) {
-            return 0;
-        }
-        QueueComparison comparison = new QueueComparison(awaited.asOf(), awaited.logBegin());
-        awaited = null;
-        boolean first = completed == 0;
+        Pending now = pending;
+        pending = null;
         maintenance.finishRebuild(() -> ended);
-        if (fresh || scanner.isDue()) {
-            scanner.scan(open);
+        if (now.request() > completed || scanner.isDue()) {
+            scanner.scan(known::onOwnChange);
         }
-        if (!compareAndRebuild(comparison)) {
-            rebuildRetryMs = Math.min(MAX_RETRY_MS, 2 * rebuildRetryMs);
-            return rebuildRetryMs;
+        Optional<String> unrepaired = compareAndRepair(now);
+        if (ended) {
+            return 0;
         }
-        rebuildRetryMs = RETRY_MS;
+        if (unrepaired.isPresent()) {
+            LOG.warn("agent: {}", unrepaired.get());
+            problem = unrepaired.get();
+            comparedMark = SlaveComparisons.NO_MARK;
+            repairRetryMs = Math.min(MAX_RETRY_MS, 2 * repairRetryMs);
+            return repairRetryMs;
+        }
+        // The master waits for a new mark: to admit this slave to the SyncStateSet, or to confirm a deletion.
+        boolean urgent = comparedMark != now.states().mark() || requested.get() > now.request();
+        comparedMark = now.states().mark();
+        repairRetryMs = RETRY_MS;
         problem = "";
-        completed = awaitedRequest;
-        // The next request tells the master that this slave may join the SyncStateSet.
-        return first || requested.get() > completed ? 0 : PERIOD_MS;
-    }
-
-    private Optional<QueueProtocol.States> request(boolean fresh) throws Exception {
-        maintenance.openAll();
-        return master.states(new QueueProtocol.StatesRequest(master.slaveId(), known, completed > 0, fresh));
-    }
-
-    /** Returns whether all of the master's states are here now. */
-    private boolean take(QueueProtocol.States response, long request) {
-        QueueChanges.Page page = response.page();
-        if (page.cursor().history() != known.history()) {
-            open.addAll(masterStates.keySet());
-            masterStates.clear();
-        }
-        page.states().forEach((id, state) -> masterStates.compute(id, (any, old) -> state.end() == 0 ? null : state));
-        open.addAll(page.states().keySet());
-        known = page.cursor();
-        if (page.complete()) {
-            awaited = response;
-            awaitedRequest = request;
-        }
-        return page.complete();
+        completed = now.request();
+        return urgent ? 0 : PERIOD_MS;
     }
 
     private boolean awaitDispatch(long position) throws IOException {
@@ -185,82 +206,37 @@ final class QueueFollower implements Runnable {
         return true;
     }
 
-    /** Returns whether all queues equal the master's afterwards. */
-    private boolean compareAndRebuild(QueueComparison withMaster) {
-        List<QueueId> different = new ArrayList<>();
-        for (QueueId id : List.copyOf(open)) {
-            if (difference(id, withMaster).isPresent()) {
-                different.add(id);
-            }
-        }
-        String unrepaired = "";
-        for (int from = 0; from < different.size() && !ended; from += MAX_QUEUES_PER_REBUILD) {
-            List<QueueId> some = different.subList(from, Math.min(different.size(), from + MAX_QUEUES_PER_REBUILD));
-            Optional<String> cause = firstDifference(some, withMaster);
-            if (cause.isPresent()) {
-                problem = cause.get() + "; it is being rebuilt";
-                LOG.warn(
-                        "agent: {}; rebuilding {} of {} queues that differ",
-                        cause.get(),
-                        some.size(),
-                        different.size());
-                unrepaired = rebuild(some, withMaster).orElse(unrepaired);
-            }
-        }
-        if (!unrepaired.isEmpty()) {
-            problem = unrepaired;
-            LOG.warn("agent: {}", unrepaired);
-        }
-        return unrepaired.isEmpty() && !ended;
-    }
-
     /** Returns what still differs afterwards, and why. */
-    private Optional<String> rebuild(List<QueueId> ids, QueueComparison withMaster) {
-        Map<QueueId, QueueState> states = new HashMap<>();
-        String obstacle = "the rebuild did not fix it";
-        for (QueueId id : ids) {
-            QueueState state = masterStates.getOrDefault(id, QueueState.ABSENT);
-            if (state.end() == 0 || hasType(id, state)) {
-                states.put(id, state);
-            } else {
-                obstacle = "the topic's queue.type or the broker's storeType differs from the master's";
+    private Optional<String> compareAndRepair(Pending with) throws Exception {
+        Optional<String> unrepaired = Optional.empty();
+        boolean first = true;
+        for (Map<QueueId, QueueState> batch : repair.batches(known.different(comparison(with)))) {
+            Optional<String> cause = firstDifference(batch, with);
+            if (cause.isPresent() && !ended) {
+                problem = cause.get() + "; it is being rebuilt";
+                LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
+                if (!first) {
+                    // The master would take a silent slave for one that does not compare queues.
+                    requestStates(false);
+                }
+                first = false;
+                String obstacle = repair.rebuild(batch, with.source(), comparison(with), () -> ended)
+                        .orElse("the rebuild did not fix it");
+                Optional<String> left = firstDifference(batch, with).map(difference -> difference + "; " + obstacle);
+                unrepaired = unrepaired.or(() -> left);
             }
         }
-        try {
-            if (!states.isEmpty()) {
-                QueueComparison comparison = inCommonLog(withMaster);
-                maintenance.rebuild(
-                        draft -> new RebuildPlan(store, master).write(draft, states, comparison), () -> ended);
-            }
-        } catch (Exception e) {
-            obstacle = "the rebuild failed: " + e.getMessage();
-        }
-        String suffix = "; " + obstacle;
-        return firstDifference(ids, withMaster).map(cause -> cause + suffix);
+        return unrepaired;
     }
 
-    private boolean hasType(QueueId id, QueueState state) {
-        if (queues.createsBatchQueues(id.topic()) != state.batch()) {
-            master.host().refreshTopic(id.topic(), Long.MAX_VALUE);
-        }
-        return queues.createsBatchQueues(id.topic()) == state.batch();
+    private Optional<String> firstDifference(Map<QueueId, QueueState> batch, Pending with) {
+        return batch.keySet().stream()
+                .flatMap(id -> known.difference(id, comparison(with)).stream())
+                .findFirst();
     }
 
-    private Optional<String> firstDifference(List<QueueId> ids, QueueComparison withMaster) {
-        return ids.stream().flatMap(id -> difference(id, withMaster).stream()).findFirst();
-    }
-
-    private Optional<String> difference(QueueId id, QueueComparison withMaster) {
-        QueueState state = masterStates.getOrDefault(id, QueueState.ABSENT);
-        QueueComparison.Own own = queues.view(id);
-        Optional<String> difference = inCommonLog(withMaster).difference(state, own);
-        if (difference.isEmpty() && own.end() == state.end()) {
-            open.remove(id);
-        }
-        return difference.map(text -> id + " " + text);
-    }
-
-    private QueueComparison inCommonLog(QueueComparison withMaster) {
-        return new QueueComparison(withMaster.asOf(), Math.max(withMaster.commonBegin(), store.getMinPhyOffset()));
+    /** Made for each use, because files may expire here at any time. */
+    private QueueComparison comparison(Pending with) {
+        return new QueueComparison(with.states().asOf(), Math.max(with.states().logBegin(), store.getMinPhyOffset()));
     }
 }

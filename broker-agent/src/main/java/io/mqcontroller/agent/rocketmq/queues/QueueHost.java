@@ -13,6 +13,9 @@ public interface QueueHost {
      */
     void refreshTopic(String topic, long position);
 
+    /** Whether a slave has had all topics of the master that it follows. */
+    boolean hasAllTopics();
+
     /** Moves all consumers of a queue that begins again to its start, or they would skip its first messages. */
     void rewindConsumers(QueueId queue);
 }

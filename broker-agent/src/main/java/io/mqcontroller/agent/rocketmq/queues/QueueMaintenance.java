@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
@@ -88,6 +89,13 @@ final class QueueMaintenance {
 
     synchronized void truncate(long end, Runnable truncation) {
         try {
+            // A plan points into the log as it is now.
+            finishRebuild(() -> false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "its queues must be rebuilt before its commit log is truncated: " + e.getMessage(), e);
+        }
+        try {
             truncation.run();
         } finally {
             dispatcher.onTruncation(end);
@@ -96,5 +104,10 @@ final class QueueMaintenance {
 
     synchronized void close() {
         closed = true;
+        // The next start dispatches from the stored offset on, which a master without slaves never updates: deleted
+        // queues would return.
+        if (store.getReputFromOffset() > 0) {
+            store.setConfirmOffset(Math.max(store.getConfirmOffset(), store.getReputFromOffset()));
+        }
     }
 }

@@ -19,15 +19,15 @@ final class QueueProtocol {
     /**
      * Requests the states that have changed.
      *
-     * @param ready whether the slave has finished its first comparison with this master
+     * @param comparedMark the {@linkplain SlaveComparisons mark} of the last states that the slave's queues equalled
      * @param fresh whether the master must check its queues now, however many they are
      */
-    record StatesRequest(long brokerId, QueueChanges.Cursor known, boolean ready, boolean fresh) {
+    record StatesRequest(long brokerId, QueueChanges.Cursor known, long comparedMark, boolean fresh) {
         static StatesRequest read(DataInput in) throws IOException {
             return new StatesRequest(
                     in.readLong(),
                     new QueueChanges.Cursor(in.readLong(), in.readLong()),
-                    in.readBoolean(),
+                    in.readLong(),
                     in.readBoolean());
         }
 
@@ -35,7 +35,7 @@ final class QueueProtocol {
             out.writeLong(brokerId);
             out.writeLong(known.history());
             out.writeLong(known.number());
-            out.writeBoolean(ready);
+            out.writeLong(comparedMark);
             out.writeBoolean(fresh);
         }
     }
@@ -46,24 +46,26 @@ final class QueueProtocol {
      * @param asOf the states cover all messages before this position
      * @param until the states name no message behind this position, which the master has confirmed
      */
-    record States(long logBegin, long asOf, long until, QueueChanges.Page page) {
+    record States(long logBegin, long asOf, long until, long mark, QueueChanges.Page page) {
         static States read(DataInput in) throws IOException {
             long logBegin = in.readLong();
             long asOf = in.readLong();
             long until = in.readLong();
+            long mark = in.readLong();
             QueueChanges.Cursor cursor = new QueueChanges.Cursor(in.readLong(), in.readLong());
             boolean complete = in.readBoolean();
             Map<QueueId, QueueState> states = new HashMap<>();
             for (int left = in.readInt(); left > 0; left--) {
                 states.put(QueueId.read(in), QueueState.read(in));
             }
-            return new States(logBegin, asOf, until, new QueueChanges.Page(cursor, complete, states));
+            return new States(logBegin, asOf, until, mark, new QueueChanges.Page(cursor, complete, states));
         }
 
         void write(DataOutput out) throws IOException {
             out.writeLong(logBegin);
             out.writeLong(asOf);
             out.writeLong(until);
+            out.writeLong(mark);
             out.writeLong(page.cursor().history());
             out.writeLong(page.cursor().number());
             out.writeBoolean(page.complete());

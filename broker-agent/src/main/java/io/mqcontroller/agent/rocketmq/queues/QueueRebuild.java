@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 
@@ -45,6 +46,16 @@ final class QueueRebuild {
             for (Path draft : drafts) {
                 Files.delete(draft);
             }
+        }
+    }
+
+    /** Plans to rebuild queues from the commit log alone, unless there is a plan. For a store that is not loaded yet. */
+    static void planFromLog(DefaultMessageStore store, Set<QueueId> ids) throws Exception {
+        Path plan = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), PLAN);
+        if (!ids.isEmpty() && !Files.exists(plan)) {
+            Path draft = plan.resolveSibling(PLAN + ".draft");
+            RebuildPlan.writeFromLog(store, draft, ids);
+            Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 

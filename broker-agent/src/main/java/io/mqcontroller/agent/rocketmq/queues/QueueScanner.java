@@ -2,8 +2,8 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.Set;
-import org.apache.rocketmq.store.DefaultMessageStore;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 
 /**
@@ -14,7 +14,7 @@ final class QueueScanner {
     /** Optional scans take at most this fraction of the time. */
     private static final int REST_PER_WORK = 50;
 
-    private final DefaultMessageStore store;
+    private final Supplier<Map<String, ? extends Map<Integer, ConsumeQueueInterface>>> table;
     private final IdentityHashMap<ConsumeQueueInterface, Seen> seen = new IdentityHashMap<>();
     private long scans;
     private long dueNanos = System.nanoTime();
@@ -24,26 +24,26 @@ final class QueueScanner {
         private long scan;
     }
 
-    QueueScanner(DefaultMessageStore store) {
-        this.store = store;
+    /** @param table the queues by topic and number */
+    QueueScanner(Supplier<Map<String, ? extends Map<Integer, ConsumeQueueInterface>>> table) {
+        this.table = table;
     }
 
     boolean isDue() {
         return System.nanoTime() - dueNanos >= 0;
     }
 
-    /** Adds the queues that have changed since the last scan. */
-    void scan(Set<QueueId> changed) {
+    /** Reports the queues that have changed since the last scan. */
+    void scan(Consumer<QueueId> changed) {
         long beganNanos = System.nanoTime();
         scans++;
         int found = 0;
-        for (Map<Integer, ConsumeQueueInterface> topic :
-                store.getConsumeQueueTable().values()) {
+        for (Map<Integer, ConsumeQueueInterface> topic : table.get().values()) {
             for (ConsumeQueueInterface queue : topic.values()) {
                 Seen last = seen.computeIfAbsent(queue, any -> new Seen());
                 long end = queue.getMaxOffsetInQueue();
                 if (end != last.end) {
-                    changed.add(idOf(queue));
+                    changed.accept(idOf(queue));
                 }
                 found += last.scan == scans ? 0 : 1;
                 last.end = end;
@@ -58,11 +58,11 @@ final class QueueScanner {
         dueNanos = nowNanos + (scans == 1 ? 0 : REST_PER_WORK * (nowNanos - beganNanos));
     }
 
-    private void forgetDeleted(Set<QueueId> changed) {
+    private void forgetDeleted(Consumer<QueueId> changed) {
         for (var queues = seen.entrySet().iterator(); queues.hasNext(); ) {
             Map.Entry<ConsumeQueueInterface, Seen> queue = queues.next();
             if (queue.getValue().scan != scans) {
-                changed.add(idOf(queue.getKey()));
+                changed.accept(idOf(queue.getKey()));
                 queues.remove();
             }
         }

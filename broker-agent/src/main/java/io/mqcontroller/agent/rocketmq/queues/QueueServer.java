@@ -1,84 +1,73 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.runtime.AgentRequest;
-import java.io.DataInput;
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Responds to the requests of slaves for the states and entries of the master's queues. All requests must come on one thread. */
 final class QueueServer {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final int MAX_STATES = 10_000;
     private static final int MAX_ENTRIES = 10_000;
     private static final int MAX_DELETED = 10_000;
 
-    /** After this time without a request, a broker that does not compare queues may have taken the slave's place. */
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     private final DefaultMessageStore store;
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
+    private final SlaveComparisons slaves;
     private final QueueScanner scanner;
     private final QueueChanges changes =
             new QueueChanges(() -> ThreadLocalRandom.current().nextLong(), MAX_DELETED);
-    private final Set<QueueId> unread = new HashSet<>();
-    /** The time of the last request of each slave that is in its first comparison. */
-    private final Map<Long, Long> comparingNanos = new ConcurrentHashMap<>();
+    /** Holds the rest of a scan whose reading has failed. */
+    private Set<QueueId> unread = new HashSet<>();
 
-    private long asOf = QueueState.NO_POSITION;
+    private long mark = SlaveComparisons.NO_MARK;
+    private long asOf;
     private long until;
 
-    QueueServer(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher) {
+    QueueServer(
+            DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher, SlaveComparisons slaves) {
         this.store = store;
         this.queues = queues;
         this.dispatcher = dispatcher;
-        scanner = new QueueScanner(store);
+        this.slaves = slaves;
+        scanner = new QueueScanner(store::getConsumeQueueTable);
     }
 
-    /** Whether a slave has begun its first comparison, and has not finished it. For any thread. */
-    boolean isComparing(long brokerId) {
-        Long lastNanos = comparingNanos.get(brokerId);
-        return lastNanos != null && System.nanoTime() - lastNanos < SILENCE_NANOS;
+    QueueProtocol.Entries entries(QueueProtocol.EntriesRequest request) {
+        return new QueueProtocol.Entries(queues.entries(request.queue(), request.from(), MAX_ENTRIES));
     }
 
-    byte[] respond(int code, byte[] body) throws IOException {
-        DataInput in = QueueProtocol.decode(body);
-        if (code == AgentRequest.QUEUE_ENTRIES.code()) {
-            QueueProtocol.EntriesRequest request = QueueProtocol.EntriesRequest.read(in);
-            return QueueProtocol.encode(
-                    new QueueProtocol.Entries(queues.entries(request.queue(), request.from(), MAX_ENTRIES))::write);
-        }
-        QueueProtocol.StatesRequest request = QueueProtocol.StatesRequest.read(in);
-        if (request.fresh() || scanner.isDue() || !unread.isEmpty() || asOf == QueueState.NO_POSITION) {
+    QueueProtocol.States states(QueueProtocol.StatesRequest request) throws IOException {
+        if (request.fresh() || mark != slaves.mark() || scanner.isDue() || !unread.isEmpty()) {
             readChanges();
         }
         // A slave must not follow queues that have missed entries.
         if (!queues.areWritable()) {
             throw new IOException("the master cannot write its queues");
         }
-        if (request.ready()) {
-            comparingNanos.remove(request.brokerId());
-        } else {
-            comparingNanos.put(request.brokerId(), System.nanoTime());
-        }
-        return QueueProtocol.encode(new QueueProtocol.States(
-                store.getMinPhyOffset(), asOf, until, changes.since(request.known(), MAX_STATES))::write);
+        return new QueueProtocol.States(
+                store.getMinPhyOffset(), asOf, until, mark, changes.since(request.known(), MAX_STATES));
     }
 
     private void readChanges() throws IOException {
+        long markBefore = slaves.mark();
         long dispatched = store.getReputFromOffset();
         queues.awaitReadable(dispatcher.dispatchedEnd());
-        scanner.scan(unread);
-        for (Iterator<QueueId> ids = unread.iterator(); ids.hasNext(); ids.remove()) {
-            QueueId id = ids.next();
-            changes.put(id, queues.state(id));
+        scanner.scan(unread::add);
+        for (QueueId id : unread) {
+            QueueState state = queues.state(id);
+            if (state.equals(QueueState.UNKNOWN)) {
+                LOG.warn("agent: the last entry of {} cannot be read; slaves keep that queue as they have it", id);
+            }
+            changes.put(id, state);
         }
+        unread = new HashSet<>();
+        mark = markBefore;
         asOf = dispatched;
         until = Math.max(store.getReputFromOffset(), dispatcher.dispatchedEnd());
     }

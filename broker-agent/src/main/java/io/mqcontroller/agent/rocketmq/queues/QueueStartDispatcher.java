@@ -76,6 +76,8 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         queue = queues.find(id);
         if (end > 0 || (queue != null && StoreQueues.isBatch(queue) != queues.createsBatchQueues(id.topic()))) {
             queues.delete(id);
+            // RocksDB would take the entry without listing the queue again.
+            queues.find(id);
         }
         // If a truncation left only RocketMQ's own padding, the queue would skip all messages in the first 2 GiB of the
         // log.

@@ -17,6 +17,9 @@ record QueueState(boolean batch, long first, long firstPosition, long end, long 
     /** A queue that was deleted, or never had a message. */
     static final QueueState ABSENT = expired(false, 0);
 
+    /** A queue that the master cannot describe, such as a corrupt one. The slave keeps its own. */
+    static final QueueState UNKNOWN = expired(false, -1);
+
     static QueueState expired(boolean batch, long end) {
         return new QueueState(batch, end, NO_POSITION, end, NO_POSITION);
     }

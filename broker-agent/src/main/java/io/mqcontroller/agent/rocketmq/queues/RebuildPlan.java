@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
@@ -18,8 +20,19 @@ import org.apache.rocketmq.store.DefaultMessageStore;
  * <p>The file holds its format, the position as of which the states are complete, and the number of queues. Each queue follows with its
  * name, its state and its entries. Each entry is preceded by {@code true} and followed by its store time; {@code false} ends the list.
  */
-record RebuildPlan(DefaultMessageStore store, MasterQueues master) {
+record RebuildPlan(DefaultMessageStore store, Source master) {
     static final int FORMAT = 1;
+
+    interface Source {
+        /** Returns consecutive entries of the master's queue, from the first unexpired one at or behind this offset. Blocks. */
+        List<QueueEntry> entries(QueueId queue, long from) throws Exception;
+    }
+
+    /** Writes a plan that needs no master: it has no entries, and is complete as of position 0, so the whole log is dispatched again. */
+    static void writeFromLog(DefaultMessageStore store, Path file, Set<QueueId> ids) throws Exception {
+        Map<QueueId, QueueState> states = ids.stream().collect(Collectors.toMap(id -> id, id -> QueueState.ABSENT));
+        new RebuildPlan(store, (id, from) -> List.of()).write(file, states, new QueueComparison(0, 0));
+    }
 
     /** Changes no queue. The file is synced on return. */
     void write(Path file, Map<QueueId, QueueState> states, QueueComparison comparison) throws Exception {

@@ -2,11 +2,16 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
+import java.io.DataInput;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -14,6 +19,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.store.CommitLogDispatcher;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -21,12 +27,16 @@ import org.rocksdb.RocksDBException;
  * sits among the store's dispatchers, where {@link #of} finds it.
  */
 public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequestProcessor {
+    private static final long POLL_NANOS = 2_000_000;
+
     private final DefaultMessageStore store;
     private final QueueHost host;
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
     private final QueueMaintenance maintenance;
     private final boolean supported;
+    private final SlaveComparisons slaves =
+            new SlaveComparisons(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2), System::nanoTime);
 
     /** Null unless the store is master. */
     private volatile QueueServer server;
@@ -47,8 +57,8 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         ReplicatedQueues added = new ReplicatedQueues(store, host);
         try {
             MistypedQueues.setAside(store, added.queues);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (Exception e) {
+            throw new IllegalStateException("queues of the wrong type could not be set aside: " + e, e);
         }
         store.getDispatcherList().addFirst(added);
     }
@@ -69,7 +79,7 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     }
 
     /** Neither serves nor follows from now on. Does not block. */
-    public void leaveRole() {
+    public synchronized void leaveRole() {
         server = null;
         QueueFollower before = follower;
         follower = null;
@@ -87,16 +97,27 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     public void lead() throws IOException {
         // RocksDB gives the next message the offset behind the last entry that it has written.
         queues.awaitReadable(dispatcher.dispatchedEnd());
-        server = new QueueServer(store, queues, dispatcher);
+        slaves.invalidate();
+        server = new QueueServer(store, queues, dispatcher, slaves);
     }
 
     /** To be called when the replication of the log has been switched to this master. */
     public void follow(String masterAddress, long brokerId) {
         if (supported) {
             GroupIdentity group = GroupIdentity.of(store.getBrokerConfig());
-            follower = new QueueFollower(
-                    store, queues, new MasterQueues(host, masterAddress, group, brokerId), maintenance);
-            BrokerAgent.daemons("mqagent-compare-queues").newThread(follower).start();
+            follow(new MasterQueues(host, masterAddress, group, brokerId));
+        }
+    }
+
+    private synchronized void follow(MasterQueues master) {
+        follower = new QueueFollower(store, queues, master, maintenance);
+        BrokerAgent.daemons("mqagent-compare-queues").newThread(follower).start();
+    }
+
+    private synchronized void compareAllAgain() {
+        if (follower != null) {
+            follower.end();
+            follow(follower.master());
         }
     }
 
@@ -108,22 +129,43 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     /** Starts a comparison with the master's queues as they are now. The result tells whether it has finished. */
     public BooleanSupplier compareNow() {
         QueueFollower now = follower;
-        if (now != null) {
-            return now.compareNow();
-        }
-        // The metadata is followed a moment earlier. The first comparison will begin after this call.
-        return () -> !supported || (follower != null && problem().isEmpty());
+        BooleanSupplier finished = now == null ? () -> false : now.compareNow();
+        // The first comparison of a later follower begins after this call too.
+        return () -> !supported || finished.getAsBoolean() || isComparedByAnother(now);
     }
 
-    /** Whether this slave is still in its first comparison with this master. False for a slave that does not compare queues. */
+    private boolean isComparedByAnother(QueueFollower earlier) {
+        QueueFollower now = follower;
+        return now != null && now != earlier && now.problem().isEmpty();
+    }
+
+    /** Whether a slave has not found its queues equal to this master's. False for a slave that does not compare queues. */
     public boolean isComparing(long slaveId) {
-        QueueServer now = server;
-        return now != null && now.isComparing(slaveId);
+        return slaves.isComparing(slaveId);
+    }
+
+    /** Blocks until the slaves in the SyncStateSet have followed all changes of queues so far, and returns whether they did in time. */
+    public boolean awaitSlaves(long timeoutMs) {
+        long mark = slaves.nextMark();
+        long beganNanos = System.nanoTime();
+        while (server != null && slaves.anyLags(((AutoSwitchHAService) store.getHaService()).getSyncStateSet(), mark)) {
+            if (System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(timeoutMs)) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
     }
 
     /** Runs a truncation of the log while no rebuild runs. */
     public void truncate(long end, Runnable truncation) {
-        maintenance.truncate(end, truncation);
+        maintenance.truncate(end, () -> {
+            if (end < store.getReputFromOffset()) {
+                // A queue that loses all its entries also loses its end. The new follower waits for the truncation.
+                compareAllAgain();
+            }
+            truncation.run();
+        });
     }
 
     /** No queue is rebuilt after the return. */
@@ -139,22 +181,40 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
             return RemotingCommand.createResponseCommand(
                     ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "queues are written twice here");
         }
-        QueueServer serving = server;
         try {
-            if (serving != null) {
-                maintenance.openAll();
-                byte[] body = serving.respond(request.getCode(), request.getBody());
-                // A broker that has lost the role meanwhile may have truncated its queues.
-                if (serving == server) {
-                    RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-                    response.setBody(body);
-                    return response;
-                }
-            }
-            return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, "this broker is not master");
+            RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+            response.setBody(QueueProtocol.encode(respond(request.getCode(), QueueProtocol.decode(request.getBody()))));
+            return response;
+        } catch (EOFException e) {
+            return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, "the request's body is too short");
         } catch (IOException e) {
-            return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, e.toString());
+            return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, e.getMessage());
         }
+    }
+
+    private QueueProtocol.Part respond(int code, DataInput body) throws IOException {
+        QueueServer serving = server;
+        QueueProtocol.Part response;
+        if (code == AgentRequest.QUEUE_ENTRIES.code()) {
+            response = requireMaster(serving).entries(QueueProtocol.EntriesRequest.read(body))::write;
+        } else {
+            QueueProtocol.StatesRequest request = QueueProtocol.StatesRequest.read(body);
+            // First, and also before the promotion has finished: the slave's log may catch up sooner than it gets a
+            // response.
+            slaves.onReport(request.brokerId(), request.comparedMark());
+            maintenance.openAll();
+            response = requireMaster(serving).states(request)::write;
+        }
+        // A broker that has lost the role meanwhile may have truncated its queues.
+        requireMaster(serving);
+        return response;
+    }
+
+    private QueueServer requireMaster(QueueServer serving) throws IOException {
+        if (serving == null || serving != server) {
+            throw new IOException("this broker is not master");
+        }
+        return serving;
     }
 
     @Override

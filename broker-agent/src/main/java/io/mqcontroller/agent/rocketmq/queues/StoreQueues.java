@@ -40,7 +40,13 @@ final class StoreQueues {
         storage = new QueueStorage(store);
     }
 
-    /** Null: the queue does not exist. */
+    /** Null: the store's table lacks the queue. */
+    private ConsumeQueueInterface listed(QueueId id) {
+        Map<Integer, ConsumeQueueInterface> topic = store.getConsumeQueueTable().get(id.topic());
+        return topic == null ? null : topic.get(id.number());
+    }
+
+    /** Null: the queue does not exist. A store in RocksDB enters it into its table, where the {@link QueueScanner} looks. */
     ConsumeQueueInterface find(QueueId id) {
         return store.getConsumeQueue(id.topic(), id.number());
     }
@@ -63,9 +69,8 @@ final class StoreQueues {
         return queue == null ? 0 : queue.getMaxOffsetInQueue();
     }
 
-    /** @throws IOException if the queue is corrupt, or is being deleted */
-    QueueState state(QueueId id) throws IOException {
-        ConsumeQueueInterface queue = find(id);
+    QueueState state(QueueId id) {
+        ConsumeQueueInterface queue = listed(id);
         long end = end(queue);
         if (end == 0) {
             return QueueState.ABSENT;
@@ -74,7 +79,7 @@ final class StoreQueues {
         if (last.isEmpty()) {
             CqUnit unit = queue.get(end - 1);
             if (queue.getMinOffsetInQueue() < end && (unit == null || unit.getSize() <= 0)) {
-                throw new IOException("the last entry of " + id + " cannot be read");
+                return QueueState.UNKNOWN;
             }
             return QueueState.expired(isBatch(queue), end);
         }
@@ -88,7 +93,7 @@ final class StoreQueues {
     }
 
     QueueComparison.Own view(QueueId id) {
-        ConsumeQueueInterface queue = find(id);
+        ConsumeQueueInterface queue = listed(id);
         return new QueueComparison.Own(isBatch(queue), end(queue), offset -> entry(queue, offset)
                 .map(QueueEntry::position)
                 .orElse(QueueState.NO_POSITION));
@@ -96,7 +101,7 @@ final class StoreQueues {
 
     /** Consecutive entries, from the first unexpired one at or behind this offset. */
     List<QueueEntry> entries(QueueId id, long from, int maxEntries) {
-        ConsumeQueueInterface queue = find(id);
+        ConsumeQueueInterface queue = listed(id);
         long end = end(queue);
         List<QueueEntry> entries = new ArrayList<>();
         if (from < end) {
@@ -130,10 +135,7 @@ final class StoreQueues {
             return Optional.empty();
         }
         CqUnit unit = queue.get(offset);
-        if (unit == null
-                || unit.getPos() < store.getMinPhyOffset()
-                || unit.getSize() <= 0
-                || unit.getSize() > logFileBytes()) {
+        if (unit == null || unit.getPos() < store.getMinPhyOffset() || !isMessageSize(unit.getSize())) {
             return Optional.empty();
         }
         // Only batch queues fill in the offset in every release.
@@ -208,6 +210,7 @@ final class StoreQueues {
         request.setMsgBaseOffset(entry.offset());
         request.setBatchSize(entry.count());
         storage.put(request);
+        find(id);
     }
 
     /**
@@ -226,6 +229,11 @@ final class StoreQueues {
     /** Whether {@link #beginAt} may precede an entry. RocketMQ would skip an entry in the log's first file as a repetition. */
     boolean mayBeginBefore(long position) {
         return position >= logFileBytes();
+    }
+
+    /** False for the size in a corrupt entry, in padding, and in the entry of {@link #beginAt}. */
+    boolean isMessageSize(int size) {
+        return size > 0 && size <= logFileBytes();
     }
 
     private int logFileBytes() {
@@ -260,7 +268,7 @@ final class StoreQueues {
     }
 
     void sync(Collection<QueueId> ids) throws IOException {
-        storage.sync(ids.stream().map(this::find).filter(Objects::nonNull).toList());
+        storage.sync(ids.stream().map(this::listed).filter(Objects::nonNull).toList());
     }
 
     private static void await(BooleanSupplier written) throws IOException {

@@ -2,24 +2,29 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageConst;
@@ -31,25 +36,31 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.StoreType;
+import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 
 /** Operates a group of real stores as producers, operators and controllers would, and checks each replica that calls itself fit. */
-final class LifecycleGroup {
+final class LifecycleGroup implements AutoCloseable {
     static final int QUEUES_PER_TOPIC = 2;
-    private static final String FILLER = "filler";
+    private static final QueueId FILLER = new QueueId("filler", 0);
+    private static final long WITHIN_MS = 30_000;
+    private static final long POLL_NANOS = 1_000_000;
 
     private final Path folder;
-    private final Map<String, StoreReplica> replicas;
-    private final boolean rocksDb;
+    private final boolean withRocksDb;
+    private final Set<QueueMutant> mutants;
+    private final Map<String, StoreReplica> replicas = new ConcurrentHashMap<>();
+    private final Map<StoreReplica, Storage> storages = new HashMap<>();
     private final LifecycleModel model = new LifecycleModel();
     private final Map<String, Kind> kinds = new TreeMap<>();
     private final List<StoreReplica> slaves = new ArrayList<>();
+    /** They follow each master, but are neither checked nor elected. */
+    private final List<StoreReplica> unchecked = new ArrayList<>();
+
     private StoreReplica master;
     private int epoch;
-    private long nextId = 1;
-    /** No message before this position is demanded of any replica. */
-    private long unexpiredFrom;
+    private boolean deletionsConfirmed = true;
 
     enum Kind {
         SIMPLE,
@@ -60,21 +71,46 @@ final class LifecycleGroup {
         UNLISTED
     }
 
-    LifecycleGroup(Path folder, Map<String, StoreReplica> replicas, boolean rocksDb) throws Exception {
+    /** How a replica keeps its queues. */
+    record Storage(boolean rocksDb, int entriesPerFile) {
+        static final Storage FILES = new Storage(false, 16);
+
+        void applyTo(AgentStoreConfig config) {
+            config.setMappedFileSizeConsumeQueue(entriesPerFile * ConsumeQueue.CQ_STORE_UNIT_SIZE);
+            config.setMapperFileSizeBatchConsumeQueue(entriesPerFile * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
+            config.setStoreType((rocksDb ? StoreType.DEFAULT_ROCKSDB : StoreType.DEFAULT).getStoreType());
+            config.setEnableLmq(true);
+            config.setEnableMultiDispatch(true);
+            config.setEnableCompaction(false);
+            config.setFlushDiskType(FlushDiskType.ASYNC_FLUSH);
+        }
+    }
+
+    /** @param withRocksDb whether a replica may keep its queues in RocksDB */
+    LifecycleGroup(Path folder, boolean withRocksDb, Set<QueueMutant> mutants) {
         this.folder = folder;
-        this.replicas = replicas;
-        this.rocksDb = rocksDb;
-        master = newReplica();
+        this.withRocksDb = withRocksDb;
+        this.mutants = mutants;
+    }
+
+    void begin(StoreReplica first) throws Exception {
+        master = first;
+        master.restart(false);
         master.lead(++epoch, Set.of(master.id()));
-        create(FILLER, Kind.SIMPLE);
-        send(new QueueId(FILLER, 0), 10);
+        create(FILLER.topic(), Kind.SIMPLE);
+        send(FILLER, 10);
+    }
+
+    @Override
+    public void close() {
+        replicas.values().forEach(StoreReplica::close);
     }
 
     StoreReplica master() {
         return master;
     }
 
-    /** The slaves that follow the master. */
+    /** The slaves that follow the master, and may be elected when they are fit. */
     List<StoreReplica> slaves() {
         return List.copyOf(slaves);
     }
@@ -83,48 +119,66 @@ final class LifecycleGroup {
         return kinds.containsKey(topic);
     }
 
-    StoreReplica newReplica() throws Exception {
-        long id = nextId++;
-        StoreReplica replica = new StoreReplica(folder.resolve(Long.toString(id)), id, replicas).with(config -> {
-            // A few entries, so that queues span files.
-            config.setMappedFileSizeConsumeQueue(8 * ConsumeQueue.CQ_STORE_UNIT_SIZE);
-            config.setMapperFileSizeBatchConsumeQueue(8 * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
-            config.setEnableLmq(true);
-            config.setEnableMultiDispatch(true);
-            config.setEnableCompaction(false);
-            config.setHaSendHeartbeatInterval(20);
-            config.setStoreType((rocksDb ? StoreType.DEFAULT_ROCKSDB : StoreType.DEFAULT).getStoreType());
-        });
-        replica.restart(false);
+    /** Returns a replica that has never been started. */
+    StoreReplica newReplica(Storage storage) {
+        long id = replicas.size() + 1L;
+        StoreReplica replica = new StoreReplica(folder.resolve(Long.toString(id)), id, replicas).with(storage::applyTo);
+        replica.host().mutants = mutants;
+        storages.put(replica, storage);
         return replica;
     }
 
+    /** Returns a new replica with the files of one that is stopped. */
+    StoreReplica cloneOf(StoreReplica original) throws IOException {
+        StoreReplica clone = newReplica(storages.get(original));
+        clone.copyOf(original);
+        return clone;
+    }
+
     void create(String topic, Kind wanted) {
-        // RocksDB has no batch queues, and its first releases have no light message queues.
-        Kind kind = rocksDb && wanted != Kind.UNLISTED ? Kind.SIMPLE : wanted;
+        // RocksDB has no batch queues, and in its first releases no light message queues.
+        boolean lacksLight = RocketMqRelease.running().compareTo(new RocketMqRelease(5, 3, 3)) < 0;
+        Kind kind =
+                withRocksDb && (wanted == Kind.BATCH || (wanted == Kind.LIGHT && lacksLight)) ? Kind.SIMPLE : wanted;
         kinds.put(topic, kind);
+        configure(topic, kind);
+        queuesOf(topic).forEach(model::clear);
+    }
+
+    private void configure(String topic, Kind kind) {
         if (kind != Kind.UNLISTED) {
             TopicConfig config = new TopicConfig(topic, QUEUES_PER_TOPIC, QUEUES_PER_TOPIC);
             config.setAttributes(new HashMap<>(kind == Kind.BATCH ? Map.of("queue.type", "BatchCQ") : Map.of()));
-            master.topics().put(topic, config);
+            master.host().topics.put(topic, config);
         }
-        queuesOf(topic).forEach(model::create);
     }
 
-    /** As {@code mqadmin deleteTopic}, which reaches the master only. */
+    /** As {@code mqadmin deleteTopic}, which reaches the master only, up to the moment at which the master waits for its slaves. */
     void delete(String topic) {
         awaitDispatch(master);
         List<QueueId> queues = queuesOf(topic);
-        master.topics().remove(topic);
-        queues.forEach(master.committed()::remove);
+        master.host().topics.remove(topic);
+        queues.forEach(master.host().committed::remove);
+        // The first releases delete from RocksDB only the queues that were used since the start.
         queues.forEach(queue -> master.store().findConsumeQueue(queue.topic(), queue.number()));
         master.store().deleteTopics(queues.stream().map(QueueId::topic).collect(Collectors.toSet()));
-        queues.forEach(model::delete);
+        queues.forEach(model::clear);
         kinds.remove(topic);
+        deletionsConfirmed = false;
     }
 
-    void recreate(String topic) {
+    /** Waits as the master does before it responds to a deletion. */
+    void confirmDeletions() {
+        if (!deletionsConfirmed && !mutants.contains(QueueMutant.NO_DELETION_WAIT)) {
+            assertTrue(master.queues().awaitSlaves(WITHIN_MS), "the slaves have followed the deletions");
+        }
+        deletionsConfirmed = true;
+    }
+
+    /** Deletes and creates a topic on a master that responds to no request from now on. */
+    void recreateUnnoticed(String topic) {
         Kind kind = kinds.get(topic);
+        master.fallSilent();
         delete(topic);
         create(topic, kind);
     }
@@ -145,149 +199,258 @@ final class LifecycleGroup {
     void send(QueueId queue, int bytes) {
         Kind kind = kinds.get(queue.topic());
         int count = kind == Kind.BATCH ? 1 + bytes % 4 : 1;
+        QueueId light = lightQueueOf(queue.topic());
         Map<String, String> properties = new HashMap<>();
         if (count > 1) {
             properties.put(MessageConst.PROPERTY_INNER_NUM, Integer.toString(count));
         }
         if (kind == Kind.LIGHT) {
-            properties.put(
-                    MessageConst.PROPERTY_INNER_MULTI_DISPATCH,
-                    lightQueueOf(queue.topic()).topic());
+            properties.put(MessageConst.PROPERTY_INNER_MULTI_DISPATCH, light.topic());
         }
-        MessageExtBrokerInner message = StoreReplica.message("b".repeat(bytes), properties);
-        message.setTopic(queue.topic());
-        message.setQueueId(queue.number());
+        MessageExtBrokerInner message = message(queue, "b".repeat(bytes), properties);
         message.setSysFlag(count > 1 ? MessageSysFlag.INNER_BATCH_FLAG : 0);
         PutMessageResult result = master.store().putMessage(message);
         assertEquals(PutMessageStatus.PUT_OK, result.getPutMessageStatus());
         AppendMessageResult stored = result.getAppendMessageResult();
-        assertEquals(
-                model.end(queue), stored.getLogicsOffset(), () -> "the offset given in " + queue + " by " + master);
-        model.acknowledge(queue, count, stored.getWroteOffset());
+        model.acknowledge(queue, stored.getLogicsOffset(), count, stored.getWroteOffset());
         if (kind == Kind.LIGHT) {
-            model.acknowledge(lightQueueOf(queue.topic()), 1, stored.getWroteOffset());
+            model.acknowledge(light, model.end(light), 1, stored.getWroteOffset());
         }
+    }
+
+    private static MessageExtBrokerInner message(QueueId queue, String body, Map<String, String> properties) {
+        MessageExtBrokerInner message = StoreReplica.message(body, properties);
+        message.setTopic(queue.topic());
+        message.setQueueId(queue.number());
+        return message;
     }
 
     void consume(QueueId queue) {
-        master.committed().put(queue, model.end(queue));
+        awaitDispatch(master);
+        commit(queue, model.end(queue));
     }
 
-    /** Starts a new file, and lets all earlier ones expire on the master and on these slaves. */
-    void expire(List<StoreReplica> alsoOn) {
-        send(new QueueId(FILLER, 0), StoreReplica.FILE_BYTES / 2);
-        send(new QueueId(FILLER, 0), StoreReplica.FILE_BYTES / 2);
+    void resetOffset(QueueId queue) {
+        commit(queue, 0);
+    }
+
+    private void commit(QueueId queue, long offset) {
+        master.host().committed.put(queue, offset);
+        model.commit(queue, offset);
+    }
+
+    /** Starts a new file, and lets all earlier ones expire on these replicas. */
+    void expire(List<StoreReplica> where) {
+        send(FILLER, StoreReplica.FILE_BYTES / 2);
+        send(FILLER, StoreReplica.FILE_BYTES / 2);
         slaves.forEach(this::awaitLog);
-        for (StoreReplica replica :
-                Stream.concat(Stream.of(master), alsoOn.stream()).toList()) {
+        for (StoreReplica replica : where) {
             awaitDispatch(replica);
             DefaultMessageStore store = replica.store();
             // A file that expires in practice was flushed long ago.
-            await(replica + " has flushed its log", () -> store.flush() == store.getMaxPhyOffset());
+            await(() -> replica + " has flushed its log", () -> store.flush() == store.getMaxPhyOffset());
             long lastFile = store.getMaxPhyOffset() - store.getMaxPhyOffset() % StoreReplica.FILE_BYTES;
-            await(replica + " has deleted its old files", () -> {
+            await(() -> replica + " has deleted its old files", () -> {
                 store.getCommitLog().deleteExpiredFile(0, 0, 0, true, 1);
                 return store.getMinPhyOffset() == lastFile;
             });
-            if (!rocksDb) {
+            if (!storages.get(replica).rocksDb()) {
                 store.getConsumeQueueTable().values().forEach(topic -> topic.values()
                         .forEach(queue -> queue.deleteExpiredFile(lastFile)));
             }
-            unexpiredFrom = lastFile;
+            model.expireUntil(lastFile);
         }
     }
 
-    void join(StoreReplica slave) throws Exception {
-        slave.follow(master, epoch);
-        slaves.add(slave);
+    void join(StoreReplica replica, boolean killed) throws Exception {
+        replica.host().mutants = mutants;
+        replica.restart(killed);
+        follow(replica);
     }
 
-    /** Stops a slave; {@link StoreReplica#restart} and {@link #join} bring it back. */
-    void stop(StoreReplica slave) {
-        slaves.remove(slave);
-        slave.close();
+    private void follow(StoreReplica replica) throws Exception {
+        replica.follow(master, epoch);
+        slaves.add(replica);
     }
 
-    /** Waits until each slave calls itself fit, and checks the consumer's view on every replica. */
-    void check() {
-        awaitDispatch(master);
-        model.assertDeliveredBy(master, unexpiredFrom);
+    void followUnchecked(StoreReplica replica, Set<QueueMutant> defects) throws Exception {
+        replica.host().mutants = defects;
+        replica.restart(false);
+        replica.follow(master, epoch);
+        unchecked.add(replica);
+        awaitLog(replica);
+    }
+
+    /** Starts a new replica with twice the file size, stops it again, and returns the problem that it has named. */
+    String joinResized(StoreReplica replica) throws Exception {
+        Storage storage = storages.get(replica);
+        replica.with(config -> {
+            storage.applyTo(config);
+            config.setMappedFileSizeCommitLog(2 * StoreReplica.FILE_BYTES);
+        });
+        join(replica, false);
+        String problem = awaitLogOrProblem(replica).orElse("none");
+        stop(replica);
+        replica.with(storage::applyTo);
+        return problem;
+    }
+
+    /** Lets a new replica lead a group of its own first. Returns whether it is accepted here; if not, it is stopped. */
+    boolean joinForeign(StoreReplica replica, QueueId queue, int messages) throws Exception {
+        replica.restart(false);
+        replica.lead(1, Set.of(replica.id()));
+        for (int i = 0; i < messages; i++) {
+            replica.store().putMessage(message(queue, "of another group", Map.of()));
+        }
+        awaitDispatch(replica);
+        follow(replica);
+        if (awaitLogOrProblem(replica).isPresent()) {
+            stop(replica);
+        }
+        return slaves.contains(replica);
+    }
+
+    void stop(StoreReplica replica) {
+        slaves.remove(replica);
+        unchecked.remove(replica);
+        replica.close();
+    }
+
+    /** Waits until all slaves are in the SyncStateSet and fit, without asking them to compare. */
+    void awaitFit() {
+        Set<Long> members = new HashSet<>(Set.of(master.id()));
         for (StoreReplica slave : slaves) {
             awaitLog(slave);
-            slave.topics().putAll(master.topics());
-            slave.topics().keySet().retainAll(master.topics().keySet());
-            BooleanSupplier compared = slave.queues().compareNow();
-            StoreReplica.within("fit")
-                    .pollInterval(2, TimeUnit.MILLISECONDS)
-                    .untilAsserted(() -> assertTrue(
-                            compared.getAsBoolean() && slave.queues().problem().isEmpty(),
-                            () -> slave + " is unfit: " + slave.queues().problem()));
-            slave.committed().clear();
-            slave.committed().putAll(master.committed());
-            model.assertDeliveredBy(slave, unexpiredFrom);
+            await(
+                    () -> unfit(slave),
+                    () -> slave.queues().problem().isEmpty() && !master.queues().isComparing(slave.id()));
+            members.add(slave.id());
         }
+        master.replication().setSyncStateSet(members);
+        confirmDeletions();
+        slaves.forEach(slave -> slave.host().copyOf(master.host()));
+    }
+
+    /** Waits for what a switchover waits for, and checks the consumer's view on every replica. */
+    void check() {
+        awaitDispatch(master);
+        model.assertDeliveredBy(master);
+        for (StoreReplica slave : slaves) {
+            awaitLog(slave);
+            slave.host().copyOf(master.host());
+            BooleanSupplier compared = slave.queues().compareNow();
+            await(
+                    () -> unfit(slave),
+                    () -> compared.getAsBoolean() && slave.queues().problem().isEmpty());
+            awaitDispatch(slave);
+            model.assertDeliveredBy(slave);
+        }
+        deletionsConfirmed = true;
+    }
+
+    private static String unfit(StoreReplica slave) {
+        return slave + " is fit; it says: " + slave.queues().problem().orElse("nothing");
     }
 
     void switchOver(StoreReplica next) throws Exception {
         check();
         StoreReplica old = master;
         promote(next);
-        join(old);
+        follow(old);
+    }
+
+    /** Stops all replicas gracefully, and elects one before it has met another. */
+    void restartAll(StoreReplica next) throws Exception {
+        // RocketMQ dispatches again what follows the last entry of all queues, even messages of a deleted topic.
+        send(FILLER, 10);
+        check();
+        slaves.add(master);
+        slaves.forEach(StoreReplica::close);
+        for (StoreReplica replica : slaves) {
+            replica.restart(false);
+        }
+        promote(next);
     }
 
     /**
-     * Kills the master as soon as the slave has its log, without a comparison in between.
+     * Kills the master as soon as the slaves have its log.
      *
      * @param unreplicated a queue to which the master has written a message that reached no slave
-     * @return the old master, closed
+     * @return the old master, stopped
      */
     StoreReplica failOver(StoreReplica next, Optional<QueueId> unreplicated) throws Exception {
-        for (StoreReplica slave : slaves) {
-            awaitLog(slave);
+        slaves.forEach(this::awaitLog);
+        // A topic's attributes are lost with a master that dies before a slave has fetched them.
+        if (!master.host().topics.equals(next.host().topics)) {
+            awaitDispatch(next);
+        }
+        for (StoreReplica slave : followers()) {
             slave.disconnect();
         }
         StoreReplica old = master;
-        unreplicated.ifPresent(queue -> {
-            MessageExtBrokerInner message = StoreReplica.message("lost", Map.of());
-            message.setTopic(queue.topic());
-            message.setQueueId(queue.number());
-            old.store().putMessage(message);
-        });
+        unreplicated.ifPresent(queue -> old.store().putMessage(message(queue, "lost", Map.of())));
         old.close();
+        old.host().silent = false;
         promote(next);
         return old;
+    }
+
+    private List<StoreReplica> followers() {
+        List<StoreReplica> followers = new ArrayList<>(slaves);
+        followers.addAll(unchecked);
+        return followers;
     }
 
     private void promote(StoreReplica next) throws Exception {
         slaves.remove(next);
         master = next;
         master.lead(++epoch, Set.of(master.id()));
-        for (StoreReplica slave : slaves) {
+        awaitDispatch(master);
+        model.assertDeliveredBy(master);
+        // The operator repeats the changes of topics that the failover has undone.
+        master.host().topics.keySet().removeIf(topic -> kinds.getOrDefault(topic, Kind.UNLISTED) == Kind.UNLISTED);
+        kinds.forEach(this::configure);
+        for (StoreReplica slave : followers()) {
             slave.follow(master, epoch);
         }
     }
 
     private void awaitLog(StoreReplica slave) {
-        await(slave + " has the log of " + master, () -> {
-            slave.roles().connectNow();
-            return slave.replication().getHAClient().getCurrentState() == HAConnectionState.TRANSFER
-                    && slave.ranges().end() == master.ranges().end();
-        });
+        await(() -> slave + " has the log of " + master, () -> hasLog(slave));
+    }
+
+    private Optional<String> awaitLogOrProblem(StoreReplica slave) {
+        await(
+                () -> slave + " has the log of " + master + ", or names a problem",
+                () -> hasLog(slave) || slave.replication().logProblem().isPresent());
+        return slave.replication().logProblem();
+    }
+
+    private boolean hasLog(StoreReplica slave) {
+        // As the broker does periodically.
+        master.replication().disconnectOvertakenSlaves();
+        slave.roles().connectNow();
+        return slave.replication().getHAClient().getCurrentState() == HAConnectionState.TRANSFER
+                && slave.ranges().end() == master.ranges().end();
     }
 
     private void awaitDispatch(StoreReplica replica) {
         DefaultMessageStore store = replica.store();
+        QueueStorage storage = new QueueStorage(store);
         await(
-                replica + " has dispatched its log",
+                () -> replica + " has dispatched its log",
                 () -> store.getReputFromOffset() == store.getMaxPhyOffset()
-                        && (!rocksDb || new QueueStorage(store).writtenUntil() >= store.getMaxPhyOffset()));
+                        && (!storage.isRocksDb() || storage.writtenUntil() >= store.getMaxPhyOffset()));
     }
 
-    private static void await(String what, Callable<Boolean> condition) {
-        StoreReplica.within(what)
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(2, TimeUnit.MILLISECONDS)
-                .until(condition);
+    /** Awaitility would cost more than the stores do. */
+    private static void await(Supplier<String> what, BooleanSupplier condition) {
+        long beganNanos = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(WITHIN_MS)) {
+                fail("waited in vain until " + what.get());
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
     }
 }

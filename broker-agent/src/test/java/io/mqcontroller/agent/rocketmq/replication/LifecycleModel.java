@@ -1,30 +1,40 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.store.GetMessageResult;
 
-/** Records what producers saw acknowledged, and checks that a consumer gets exactly that from a replica. */
+/**
+ * Records what producers saw acknowledged, and checks the consumer's view of a replica: it delivers every acknowledged, unexpired message
+ * under the offset that its producer was told, and no deleted one, and its committed offset skips no unconsumed message.
+ */
 final class LifecycleModel {
     private final Map<QueueId, List<Acknowledged>> queues = new LinkedHashMap<>();
+    private final Map<QueueId, Long> consumed = new HashMap<>();
+    /** No message before this position is demanded of any replica. */
+    private long unexpiredFrom;
 
     /** @param count the number of queue offsets that the message takes */
     private record Acknowledged(long offset, int count, long position) {}
 
-    void create(QueueId queue) {
-        queues.put(queue, new ArrayList<>());
+    /** Tells a consumer's finding from a run that did not get as far. */
+    static final class WrongDelivery extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        WrongDelivery(String what, Object expected, Object found) {
+            super(what + " is " + found + ", not " + expected);
+        }
     }
 
-    /** The queue stays known: no replica may deliver anything from it. */
-    void delete(QueueId queue) {
-        queues.get(queue).clear();
+    /** A deleted queue stays known: no replica may deliver anything from it. */
+    void clear(QueueId queue) {
+        queues.put(queue, new ArrayList<>());
+        consumed.remove(queue);
     }
 
     long end(QueueId queue) {
@@ -33,22 +43,41 @@ final class LifecycleModel {
         return last.offset() + last.count();
     }
 
-    void acknowledge(QueueId queue, int count, long position) {
-        queues.get(queue).add(new Acknowledged(end(queue), count, position));
+    void acknowledge(QueueId queue, long offset, int count, long position) {
+        require("the offset of the next message in " + queue, end(queue), offset);
+        queues.get(queue).add(new Acknowledged(offset, count, position));
     }
 
-    void assertDeliveredBy(StoreReplica replica, long unexpiredFrom) {
-        queues.keySet().forEach(queue -> assertDeliveredBy(replica, queue, unexpiredFrom));
+    void commit(QueueId queue, long offset) {
+        consumed.put(queue, offset);
+    }
+
+    void expireUntil(long position) {
+        unexpiredFrom = position;
+    }
+
+    void assertDeliveredBy(StoreReplica replica) {
+        queues.forEach((queue, messages) -> {
+            String where = queue + " at " + replica;
+            require(
+                    "the end of " + where,
+                    end(queue),
+                    replica.store().getMaxOffsetInQueue(queue.topic(), queue.number()));
+            long committed = replica.host().committed.getOrDefault(queue, 0L);
+            require(
+                    "the committed offset of " + where,
+                    Math.min(committed, consumed.getOrDefault(queue, 0L)),
+                    committed);
+            List<String> expected = messages.stream()
+                    .filter(message -> message.position() >= unexpiredFrom)
+                    .map(message -> message.offset() + "@" + message.position())
+                    .toList();
+            require("offset@position in " + where, expected, consume(replica, queue));
+        });
     }
 
     /** Consumes from offset 0 on, and follows the store's corrections of the offset as a client does. */
-    void assertDeliveredBy(StoreReplica replica, QueueId queue, long unexpiredFrom) {
-        String where = queue + " at " + replica;
-        assertEquals(
-                end(queue), replica.store().getMaxOffsetInQueue(queue.topic(), queue.number()), "the end of " + where);
-        assertTrue(
-                replica.committed().getOrDefault(queue, 0L) <= end(queue),
-                "the committed offset is behind the end of " + where);
+    private List<String> consume(StoreReplica replica, QueueId queue) {
         List<String> delivered = new ArrayList<>();
         for (long offset = 0; offset < end(queue); ) {
             GetMessageResult result = replica.store().getMessage("g", queue.topic(), queue.number(), offset, 1, null);
@@ -60,14 +89,15 @@ final class LifecycleModel {
                 }
             }
             result.release();
-            offset = Math.max(
-                    offset + 1,
-                    Math.max(result.getMinOffset(), result.getMessageCount() > 0 ? result.getNextBeginOffset() : 0));
+            long next = result.getMessageCount() > 0 ? result.getNextBeginOffset() : result.getMinOffset();
+            offset = Math.max(offset + 1, next);
         }
-        List<String> expected = queues.get(queue).stream()
-                .filter(message -> message.position() >= unexpiredFrom)
-                .map(message -> message.offset() + "@" + message.position())
-                .toList();
-        assertEquals(expected, delivered, "offset@position in " + where);
+        return delivered;
+    }
+
+    private static void require(String what, Object expected, Object found) {
+        if (!expected.equals(found)) {
+            throw new WrongDelivery(what, expected, found);
+        }
     }
 }

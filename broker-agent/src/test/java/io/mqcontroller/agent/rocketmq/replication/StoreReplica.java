@@ -9,8 +9,6 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
-import io.mqcontroller.agent.rocketmq.queues.QueueHost;
-import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -29,20 +27,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MessageArrivingListener;
 import org.apache.rocketmq.store.PutMessageStatus;
@@ -69,11 +63,9 @@ public final class StoreReplica implements AutoCloseable {
     private ConfirmedHaService replication;
     private StoreRoleSwitch roles;
     private RecordingBroker broker;
-    private final ConcurrentMap<String, TopicConfig> topics = new ConcurrentHashMap<>();
-    private final Map<QueueId, Long> committed = new ConcurrentHashMap<>();
+    private final StoreQueueHost host;
     private Consumer<AgentStoreConfig> settings = config -> {};
-    private volatile StoreReplica followed;
-    private volatile boolean silent;
+
     private volatile boolean inSyncStateSet = true;
 
     /** @param others replicas by the address that {@link #follow} gives, this one among them */
@@ -81,6 +73,7 @@ public final class StoreReplica implements AutoCloseable {
         this.folder = folder;
         this.id = id;
         this.others = others;
+        host = new StoreQueueHost(address -> others.get(address).host);
         others.put(address(), this);
     }
 
@@ -104,14 +97,9 @@ public final class StoreReplica implements AutoCloseable {
         return this;
     }
 
-    /** The table of topics, which outlives a restart. */
-    Map<String, TopicConfig> topics() {
-        return topics;
-    }
-
-    /** The offsets of one consumer group, which outlive a restart. */
-    Map<QueueId, Long> committed() {
-        return committed;
+    /** The broker metadata, which outlives a restart. */
+    StoreQueueHost host() {
+        return host;
     }
 
     ReplicatedQueues queues() {
@@ -138,6 +126,7 @@ public final class StoreReplica implements AutoCloseable {
     /** As a broker in controller mode, which has no role at first. */
     public void restart(boolean killed) throws Exception {
         close();
+        Files.createDirectories(folder);
         if (killed) {
             Files.write(folder.resolve("abort"), new byte[0]);
         }
@@ -166,6 +155,9 @@ public final class StoreReplica implements AutoCloseable {
         if (config.isEnableRocksDBStore()) {
             disableCompactionFilter();
         }
+        // From 5.4 on each store opens a database here for features that are off. That would be half of a test's work.
+        Files.createDirectories(folder);
+        Files.write(folder.resolve("rocksdbstore"), new byte[0]);
         BrokerConfig identity = new BrokerConfig();
         identity.setBrokerId(brokerId);
         identity.setEnableControllerMode(true);
@@ -174,16 +166,22 @@ public final class StoreReplica implements AutoCloseable {
         synchronized (StoreReplica.class) {
             MessageArrivingListener listener = (topic, queue, offset, tags, time, bits, properties) -> {};
             store = config.isEnableRocksDBStore()
-                    ? new RocksDBMessageStore(config, STATISTICS, listener, identity, topics)
-                    : new DefaultMessageStore(config, STATISTICS, listener, identity, topics);
+                    ? new RocksDBMessageStore(config, STATISTICS, listener, identity, host.topics)
+                    : new DefaultMessageStore(config, STATISTICS, listener, identity, host.topics);
         }
         replication =
                 new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
-        StoreSetup.apply(store, replication, new Host());
+        StoreSetup.apply(store, replication, host);
+        if (host.mutants.contains(QueueMutant.NO_QUEUE_START)) {
+            ReplicatedQueues queues = queues();
+            store.getDispatcherList().remove(queues);
+            store.getDispatcherList().addLast(queues);
+        }
         broker = new RecordingBroker(store);
         roles = new StoreRoleSwitch(store, replication, broker);
         assertTrue(store.load());
         store.start();
+        host.serve(store);
         replication.setLocalBrokerId(id);
         replication.setSyncStateSet(Set.of(id));
         return this;
@@ -192,7 +190,8 @@ public final class StoreReplica implements AutoCloseable {
     @Override
     public void close() {
         if (store != null) {
-            followed = null;
+            host.master = null;
+            host.serve(null);
             // RocketMQ sleeps for 3 s before it closes anything, and continues when that sleep is interrupted.
             Thread.currentThread().interrupt();
             store.shutdown();
@@ -230,7 +229,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     public void lead(int epoch, Set<Long> syncStateSet) throws Exception {
-        followed = null;
+        host.master = null;
         roles.becomeMaster(new MasterRole(id, epoch, new TreeSet<>(syncStateSet)));
     }
 
@@ -244,7 +243,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     void follow(StoreReplica master, int epoch, int haPort) throws Exception {
-        followed = master;
+        host.master = master.host;
         roles.becomeSlave(new SlaveRole(id, epoch, master.id, master.address(), "127.0.0.1:" + haPort));
     }
 
@@ -302,7 +301,7 @@ public final class StoreReplica implements AutoCloseable {
 
     /** Replicates on, but answers no questions. */
     void fallSilent() {
-        silent = true;
+        host.silent = true;
     }
 
     /** Waits for what stores do in the background, longer than a busy machine takes. */
@@ -314,7 +313,7 @@ public final class StoreReplica implements AutoCloseable {
     void awaitAllOf(StoreReplica master) {
         // Each time a silent master's port is tried, for which it starts two threads: no more often than in a broker.
         within(this + " has all of " + master)
-                .pollInterval(master.silent ? 200 : 20, TimeUnit.MILLISECONDS)
+                .pollInterval(master.host.silent ? 200 : 20, TimeUnit.MILLISECONDS)
                 .until(() -> {
                     roles.connectNow();
                     // Before that the ends may be equal by chance.
@@ -365,34 +364,6 @@ public final class StoreReplica implements AutoCloseable {
         return replication;
     }
 
-    /** Stands in for the broker: requests are calls, and topics come from the master's table. */
-    private final class Host implements QueueHost {
-        @Override
-        public RemotingCommand call(String address, RemotingCommand request) throws IOException {
-            StoreReplica master = others.get(address);
-            synchronized (master.topics) {
-                DefaultMessageStore remote = master.store;
-                if (master.silent || remote == null || remote.isShutdown()) {
-                    throw new IOException("no response");
-                }
-                return ReplicatedQueues.of(remote).processRequest(null, request);
-            }
-        }
-
-        @Override
-        public void refreshTopic(String topic, long position) {
-            StoreReplica master = followed;
-            if (master != null && !master.silent) {
-                topics.compute(topic, (name, own) -> master.topics.getOrDefault(name, own));
-            }
-        }
-
-        @Override
-        public void rewindConsumers(QueueId queue) {
-            committed.replace(queue, 0L);
-        }
-    }
-
     /** This log as another replica sees it. */
     private MasterLog log() {
         return new MasterLog() {
@@ -403,7 +374,7 @@ public final class StoreReplica implements AutoCloseable {
 
             @Override
             public Epochs epochs() throws IOException {
-                if (silent) {
+                if (host.silent) {
                     throw new IOException("no answer");
                 }
                 return new Epochs(StoreReplica.this.epochs(), ranges().end());
@@ -428,6 +399,10 @@ public final class StoreReplica implements AutoCloseable {
 
     /** Gives this replica, which is closed, a copy of another one's files, which is closed too. */
     void copyOf(StoreReplica other) throws IOException {
+        host.copyOf(other.host);
+        if (!Files.exists(other.folder)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(other.folder)) {
             for (Path file : files.toList()) {
                 Path copy = folder.resolve(other.folder.relativize(file));

@@ -1,0 +1,73 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Tracks how far each slave has compared its queues with this broker's. The master sends its current mark with the states, and a slave
+ * reports the mark of the last states that its queues equalled. For any thread.
+ */
+final class SlaveComparisons {
+    /** The mark that a slave reports before its first comparison, and while it cannot repair a difference. */
+    static final long NO_MARK = 0;
+
+    /** After this time without a request, a broker that does not compare queues may have taken the slave's place. */
+    static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final LongSupplier nanoTime;
+    private final AtomicLong mark;
+    private final Map<Long, Report> reports = new ConcurrentHashMap<>();
+    private volatile long firstValid;
+
+    private record Report(long mark, long atNanos) {}
+
+    /** @param firstMark positive, and random: a slave may still report a mark of this broker's previous process */
+    SlaveComparisons(long firstMark, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        mark = new AtomicLong(firstMark);
+        firstValid = firstMark;
+    }
+
+    long mark() {
+        return mark.get();
+    }
+
+    /** Returns a mark that only states read after this call carry. */
+    long nextMark() {
+        return mark.incrementAndGet();
+    }
+
+    /** Makes all comparisons so far count as none. */
+    void invalidate() {
+        firstValid = nextMark();
+    }
+
+    void onReport(long slaveId, long compared) {
+        reports.put(slaveId, new Report(compared, nanoTime.getAsLong()));
+    }
+
+    /** Whether a slave compares queues, and has not found them equal. */
+    boolean isComparing(long slaveId) {
+        Report report = reports.get(slaveId);
+        return isRecent(report) && !isValid(report);
+    }
+
+    /** Whether one of these slaves counts as equal only by a comparison from before this mark. */
+    boolean anyLags(Set<Long> slaveIds, long wanted) {
+        return slaveIds.stream()
+                .map(reports::get)
+                .anyMatch(report -> isRecent(report) && isValid(report) && report.mark() < wanted);
+    }
+
+    private boolean isRecent(Report report) {
+        return report != null && nanoTime.getAsLong() - report.atNanos() < SILENCE_NANOS;
+    }
+
+    private boolean isValid(Report report) {
+        return report.mark() >= firstValid && report.mark() <= mark.get();
+    }
+}

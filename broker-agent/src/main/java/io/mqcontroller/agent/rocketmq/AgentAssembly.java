@@ -108,6 +108,7 @@ final class AgentAssembly {
                 master -> new ReplicaLog(client(), GroupIdentity.of(names), master, REPLICA_LOG_TIMEOUT_MS),
                 this::isInSyncStateSet,
                 tables.topicGuard());
+        replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         roles = new StoreRoleSwitch(
                 store, replication, new BrokerRoleSteps(broker, writes, services, tables, virtualIp, smallFiles));
@@ -211,7 +212,7 @@ final class AgentAssembly {
     void registerProcessors() {
         RequestRouting routing = new RequestRouting(broker, tables);
         routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
-        routing.serveAgentRequests(agent, damageReports);
+        routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
     }
 
     ReplicasManager replicasManager() {
@@ -223,6 +224,7 @@ final class AgentAssembly {
         timer.scheduleWithFixedDelay(roles::connectNow, CONNECT_PERIOD_MS, CONNECT_PERIOD_MS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(replication::removeExpiredTails, 1, 1, TimeUnit.HOURS);
         timer.scheduleWithFixedDelay(replication::disconnectOvertakenSlaves, 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(replication::disconnectRemovedSlaves, 1, 1, TimeUnit.SECONDS);
         smallFiles.start();
     }
 

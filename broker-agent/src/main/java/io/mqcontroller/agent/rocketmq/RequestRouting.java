@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
@@ -57,7 +58,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         }
     }
 
-    void serveAgentRequests(BrokerAgent agent, DamageReports damageReports) {
+    void serveAgentRequests(BrokerAgent agent, DamageReports damageReports, CredentialsQuestion credentials) {
         // One range at a time, so that clients keep the disk.
         ExecutorService logReader = new ThreadPoolExecutor(
                 1,
@@ -81,6 +82,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             port.registerProcessor(
                     AgentRequest.LEASE_QUESTION.code(), new PeerQuestionProcessor(agent::askedByPeer), null);
             port.registerProcessor(AgentRequest.LOG_RANGE.code(), group.guard(new LogRangeProcessor(log)), logReader);
+            port.registerProcessor(AgentRequest.AUTHENTICATES.code(), group.guard(credentials), null);
             tables.serveAt(port);
             port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
             port.registerProcessor(AgentRequest.QUEUE_STATES.code(), group.guard(queues), queueReader);

@@ -19,7 +19,6 @@ public final class PendingConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    private final ReplicationAdmission admission;
     private final Replicator replicator;
     /** With their sources, oldest first. */
     private final Map<Thread, InetAddress> pending = new LinkedHashMap<>();
@@ -29,13 +28,12 @@ public final class PendingConnections {
         void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException;
     }
 
-    public PendingConnections(ReplicationAdmission admission, Replicator replicator) {
-        this.admission = admission;
+    public PendingConnections(Replicator replicator) {
         this.replicator = replicator;
     }
 
     /** Does not block. */
-    public synchronized void add(SocketChannel channel) {
+    public synchronized void add(SocketChannel channel, ReplicationAdmission admission) {
         if (pending.size() >= MAX_PENDING) {
             // From the busiest source, so that a flood displaces itself and not a slave.
             List<InetAddress> sources = List.copyOf(pending.values());
@@ -43,7 +41,7 @@ public final class PendingConnections {
                     pending.keySet(),
                     Comparator.comparingInt(thread -> Collections.frequency(sources, pending.get(thread)))));
         }
-        Thread thread = BrokerAgent.daemons("mqagent-admission").newThread(() -> decide(channel));
+        Thread thread = BrokerAgent.daemons("mqagent-admission").newThread(() -> decide(channel, admission));
         pending.put(thread, channel.socket().getInetAddress());
         thread.start();
     }
@@ -63,7 +61,7 @@ public final class PendingConnections {
         return pending.remove(Thread.currentThread()) != null;
     }
 
-    private void decide(SocketChannel channel) {
+    private void decide(SocketChannel channel, ReplicationAdmission admission) {
         boolean served = false;
         try {
             Optional<SlaveHandshake> handshake = admission.admit(channel.socket());

@@ -29,6 +29,7 @@ import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.apache.rocketmq.store.ha.io.AbstractHAReader;
@@ -64,6 +65,15 @@ public final class StoreInternals {
     /** Sets the client that replicates the master's log, while there is no other. */
     public static void replaceClient(AutoSwitchHAService replication, AutoSwitchHAClient client) {
         set(Hidden.CLIENT, replication, client);
+    }
+
+    /** Gives a connection that is not started yet the slave's handshake, which was read from its socket before. */
+    public static void takeHandshake(
+            AutoSwitchHAConnection connection, long slaveId, boolean syncFromLastFile, boolean learner) {
+        set(Hidden.SLAVE_ID, connection, slaveId);
+        set(Hidden.FROM_LAST_FILE, connection, syncFromLastFile);
+        set(Hidden.LEARNER, connection, learner);
+        set(Hidden.HAS_HANDSHAKE, connection, true);
     }
 
     /** Has the client tell the master where its log ends before it waits for what the master sends. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
@@ -42,6 +43,7 @@ class AgentHaClient extends WakeableHaClient {
     private final StoreReserve reserve;
     private final BooleanSupplier inSyncStateSet;
     private final TopicGuard topics;
+    private final SlaveAuthentication authentication;
     private HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
@@ -58,7 +60,8 @@ class AgentHaClient extends WakeableHaClient {
             Long brokerId,
             SlaveLogPreparation preparation,
             BooleanSupplier inSyncStateSet,
-            TopicGuard topics)
+            TopicGuard topics,
+            SlaveAuthentication authentication)
             throws IOException {
         super(service, store, epochs, brokerId);
         this.store = store;
@@ -66,6 +69,7 @@ class AgentHaClient extends WakeableHaClient {
         this.preparation = preparation;
         this.inSyncStateSet = inSyncStateSet;
         this.topics = topics;
+        this.authentication = authentication;
         reserve = new StoreReserve(store);
     }
 
@@ -89,6 +93,7 @@ class AgentHaClient extends WakeableHaClient {
                 throw new IllegalStateException("the disk is all but full; copying goes on when there is room");
             }
             if (getCurrentState() == HAConnectionState.HANDSHAKE) {
+                authentication.onRead(read);
                 HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
         });
@@ -98,6 +103,9 @@ class AgentHaClient extends WakeableHaClient {
                 // The client uses its buffer again.
                 ByteBuffer copy =
                         ByteBuffer.allocate(frame.remaining()).put(frame).flip();
+                if (getCurrentState() == HAConnectionState.HANDSHAKE) {
+                    return writer.write(channel, authentication.inPlaceOf(copy));
+                }
                 return pass(() -> writer.write(channel, copy));
             }
         });
@@ -150,6 +158,7 @@ class AgentHaClient extends WakeableHaClient {
 
     /** Cuts the log where RocketMQ is about to, which then finds nothing to cut. What is thrown ends the connection. */
     private void onHandshake(HaHandshake master) {
+        authentication.clearProblem();
         handshake = master;
         long end = store.getMaxPhyOffset();
         long keep =
@@ -165,6 +174,7 @@ class AgentHaClient extends WakeableHaClient {
     public void changeCurrentState(HAConnectionState state) {
         super.changeCurrentState(state);
         if (state == HAConnectionState.HANDSHAKE) {
+            authentication.onConnected();
             connectedNanos = System.nanoTime();
             copied = Optional.empty();
             synced = Optional.empty();

@@ -1,5 +1,9 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
+import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
+import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
+import io.mqcontroller.agent.rocketmq.admission.SlaveHandshake;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
@@ -11,6 +15,7 @@ import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.SocketChannel;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +27,7 @@ import java.util.function.Function;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
@@ -41,6 +47,9 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private final Function<String, MasterLog> replicaLogs;
     private final BooleanSupplier inSyncStateSet;
     private final TopicGuard topics;
+    private final PendingConnections pending = new PendingConnections(this::serve);
+    private volatile ReplicationAdmission admission = ReplicationAdmission.open();
+    private volatile SlaveAuthentication authentication = admission.asSlave();
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
 
@@ -69,6 +78,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public void init(DefaultMessageStore store) throws IOException {
         StoreInternals.replaceConnections(this);
         super.init(store);
+        acceptSocketService = new Acceptor(store.getMessageStoreConfig());
         // The load has cut what pointed behind the log, and nothing runs yet.
         StoreTruncation.eraseBehindQueues(store);
         epochs = new EpochFile(store.getMessageStoreConfig().getStorePathEpochFile());
@@ -77,9 +87,62 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         preparation = new SlaveLogPreparation(store, epochs, replicaLogs);
     }
 
-    /** Why this slave's log can't be made to agree with its master's; empty when it can. */
+    /** Sets whom the replication port serves, and how this broker authenticates as a slave. To be called before it has a role. */
+    public void admitBy(ReplicationAdmission rules) {
+        admission = rules;
+        authentication = rules.asSlave();
+    }
+
+    /** Accepts connections as RocketMQ does, and sends them through admission if the broker has credentials. */
+    private final class Acceptor extends AcceptSocketService {
+        Acceptor(MessageStoreConfig config) {
+            super(config);
+        }
+
+        @Override
+        public String getServiceName() {
+            return "AutoSwitchAcceptSocketService";
+        }
+
+        @Override
+        protected HAConnection createConnection(SocketChannel channel) throws IOException {
+            return admission.isEnforced()
+                    ? new UnadmittedConnection(channel, () -> pending.add(channel, admission))
+                    : new AutoSwitchHAConnection(ConfirmedHaService.this, channel, epochs);
+        }
+    }
+
+    @Override
+    public void addConnection(HAConnection connection) {
+        if (!(connection instanceof UnadmittedConnection)) {
+            super.addConnection(connection);
+        }
+    }
+
+    private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
+        AdmittedConnection connection = new AdmittedConnection(this, channel, epochs, handshake);
+        // RocketMQ holds this lock while it ends all connections, which must not miss one that is starting.
+        synchronized (connectionList) {
+            super.addConnection(connection);
+            connection.start();
+        }
+        if (acceptSocketService.isStopped()) {
+            connection.shutdown();
+        }
+    }
+
+    /** Disconnects the replicas that the controllers no longer know. */
+    public void disconnectRemovedSlaves() {
+        for (HAConnection connection : connectionList) {
+            if (admission.isRemoved(((AutoSwitchHAConnection) connection).getSlaveId())) {
+                connection.close();
+            }
+        }
+    }
+
+    /** Why this slave cannot replicate its master's log; empty when it can. */
     public Optional<String> logProblem() {
-        return preparation.problem();
+        return authentication.problem().or(preparation::problem);
     }
 
     /** Describes, for people, what was cut off this replica's log, and where it is kept; empty: nothing is kept. */
@@ -130,12 +193,20 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** Becomes slave, with a client of the agent's: RocketMQ makes its own client only where there is none. */
     @Override
     public boolean changeToSlave(String masterAddress, int masterEpoch, Long slaveId) {
+        authentication.clearProblem();
         if (getHAClient() == null) {
             try {
                 StoreInternals.replaceClient(
                         this,
                         new AgentHaClient(
-                                this, getDefaultMessageStore(), epochs, slaveId, preparation, inSyncStateSet, topics));
+                                this,
+                                getDefaultMessageStore(),
+                                epochs,
+                                slaveId,
+                                preparation,
+                                inSyncStateSet,
+                                topics,
+                                authentication));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -163,6 +234,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public void shutdown() {
         ReplicatedQueues.of(getDefaultMessageStore()).close();
         super.shutdown();
+        pending.close();
         DispatcherStop.atConfirmOffset(getDefaultMessageStore());
     }
 

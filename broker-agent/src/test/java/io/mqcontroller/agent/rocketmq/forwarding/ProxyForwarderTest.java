@@ -33,11 +33,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Forwards to RocketMQ's own server, which also plays the forwarding broker. */
 @Tag("stores")
+@Execution(ExecutionMode.SAME_THREAD)
 class ProxyForwarderTest {
     private static final long TIMEOUT_MS = 30_000;
     private static final BlockingQueue<Received> RECEIVED = new LinkedBlockingQueue<>();

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.compat.StoreWithoutFiles;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
@@ -30,7 +31,15 @@ class AgentHaClientTest {
         private final CountDownLatch attempts;
 
         Client(DefaultMessageStore store, CountDownLatch attempts) throws IOException {
-            super(new Service(store), store, null, 2L, null, () -> true, null);
+            super(
+                    new Service(store),
+                    store,
+                    null,
+                    2L,
+                    null,
+                    () -> true,
+                    null,
+                    ReplicationAdmission.open().asSlave());
             this.attempts = attempts;
         }
 

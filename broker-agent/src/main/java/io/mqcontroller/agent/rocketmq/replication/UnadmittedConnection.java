@@ -1,0 +1,53 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import java.nio.channels.SocketChannel;
+import org.apache.rocketmq.store.ha.HAConnection;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+
+/** Hands a new socket from RocketMQ's accepting thread to admission. It replicates nothing, and is never listed as a connection. */
+record UnadmittedConnection(SocketChannel channel, Runnable beginAdmission) implements HAConnection {
+    @Override
+    public void start() {
+        beginAdmission.run();
+    }
+
+    @Override
+    public void shutdown() {
+        // Admission owns the socket.
+    }
+
+    @Override
+    public void close() {
+        // Likewise.
+    }
+
+    @Override
+    public SocketChannel getSocketChannel() {
+        return channel;
+    }
+
+    @Override
+    public HAConnectionState getCurrentState() {
+        return HAConnectionState.READY;
+    }
+
+    @Override
+    public String getClientAddress() {
+        return String.valueOf(channel.socket().getRemoteSocketAddress());
+    }
+
+    @Override
+    public long getTransferredByteInSecond() {
+        return 0;
+    }
+
+    @Override
+    public long getTransferFromWhere() {
+        return -1;
+    }
+
+    @Override
+    public long getSlaveAckOffset() {
+        return -1;
+    }
+}

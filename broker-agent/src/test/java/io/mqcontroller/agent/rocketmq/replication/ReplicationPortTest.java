@@ -1,0 +1,151 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.rocketmq.admission.BrokerCredentials;
+import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.admission.KnownReplicas;
+import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs admission with RocketMQ's replication. A replica without credentials speaks as an unmodified broker does. */
+@Tag("stores")
+class ReplicationPortTest extends StoreScenario {
+    private static final String SECRET = "{\"accessKey\":\"inner\",\"secretKey\":\"right\"}";
+
+    private volatile List<ReplicaView> known = List.of(view(1, true), view(2, true), view(3, false));
+
+    private static ReplicaView view(long id, boolean agent) {
+        return new ReplicaView(id, "127.0.0.1:1", "", true, agent);
+    }
+
+    private StoreReplica replica(long id, String credentials) throws Exception {
+        StoreReplica replica = new StoreReplica(folder.resolve(Long.toString(id)), id, replicas).open();
+        configure(replica, credentials);
+        return replica;
+    }
+
+    private void configure(StoreReplica replica, String credentials) {
+        replica.replication()
+                .admitBy(new ReplicationAdmission(
+                        BrokerCredentials.parse(credentials),
+                        new GroupIdentity("c", "a"),
+                        new KnownReplicas(() -> known),
+                        address -> Answer.AUTHENTICATES));
+    }
+
+    private static List<Long> connectedTo(StoreReplica master) {
+        return master.replication().getConnectionList().stream()
+                .map(connection -> ((AutoSwitchHAConnection) connection).getSlaveId())
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void replicasWithAndWithoutCredentialsFollowEachOtherUntilTheyAreRemoved() throws Exception {
+        StoreReplica first = replica(1, SECRET);
+        StoreReplica second = replica(2, SECRET);
+        StoreReplica older = replica(3, "");
+        first.lead(1, Set.of(1L));
+        first.write("first", 10);
+        for (StoreReplica slave : List.of(second, older)) {
+            slave.follow(first, 1);
+            slave.awaitAllOf(first);
+            slave.assertSameAs(first);
+        }
+        assertEquals(List.of(2L, 3L), connectedTo(first));
+
+        known = List.of(view(1, true), view(3, false));
+        first.replication().disconnectRemovedSlaves();
+        within("the removed replica is gone").until(() -> connectedTo(first).equals(List.of(3L)));
+
+        older.lead(2, Set.of(3L));
+        older.write("older", 10);
+        second.follow(older, 2);
+        second.awaitAllOf(older);
+        second.assertSameAs(older);
+    }
+
+    @Test
+    void aRejectedSlaveGetsNothingAndShowsTheCauseUntilItIsAdmitted() throws Exception {
+        StoreReplica master = replica(1, SECRET);
+        StoreReplica slave = replica(2, SECRET.replace("right", "wrong"));
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+        slave.follow(master, 1);
+
+        within("the slave has a problem").until(() -> {
+            slave.roles().connectNow();
+            return slave.replication().logProblem().isPresent();
+        });
+        assertTrue(slave.replication().logProblem().orElseThrow().contains("innerClientAuthenticationCredentials"));
+        assertEquals(0, slave.ranges().end());
+        assertEquals(List.of(), connectedTo(master));
+
+        configure(master, SECRET.replace("}", ",\"alternateAccessKey\":\"inner\",\"alternateSecretKey\":\"wrong\"}"));
+        slave.awaitAllOf(master);
+        assertEquals(Optional.empty(), slave.replication().logProblem());
+    }
+
+    @Test
+    void onlyAnAdmittedConnectionAcknowledgesAndOnlyForItsOwnReplica() throws Exception {
+        StoreReplica master = replica(1, SECRET);
+        master.lead(1, Set.of(1L));
+        master.write("message", 10);
+        long end = master.ranges().end();
+        try (Socket impostor = connect(master);
+                Socket admitted = connect(master)) {
+            handshake(impostor, 2);
+            acknowledge(impostor, end);
+            assertEquals(
+                    HAConnectionState.READY.ordinal(),
+                    ByteBuffer.wrap(impostor.getInputStream().readNBytes(20)).getInt());
+            assertEquals(List.of(), connectedTo(master));
+            assertEquals(0, master.replication().getPush2SlaveMaxOffset().get());
+
+            handshake(admitted, 3);
+            handshake(admitted, 2);
+            acknowledge(admitted, end);
+            within("the acknowledgement arrives")
+                    .until(() -> master.replication().getPush2SlaveMaxOffset().get() == end);
+            assertEquals(List.of(3L), connectedTo(master));
+        }
+    }
+
+    private static Socket connect(StoreReplica master) throws IOException {
+        return new Socket(
+                InetAddress.getLoopbackAddress(),
+                master.store().getMessageStoreConfig().getHaListenPort());
+    }
+
+    private static void handshake(Socket socket, long id) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(16)
+                        .putInt(HAConnectionState.HANDSHAKE.ordinal())
+                        .putInt(0)
+                        .putLong(id)
+                        .array());
+    }
+
+    private static void acknowledge(Socket socket, long offset) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(12)
+                        .putInt(HAConnectionState.TRANSFER.ordinal())
+                        .putLong(offset)
+                        .array());
+    }
+}

@@ -42,7 +42,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <execution><goals><goal>test-jar</goal></goals></execution>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <!-- Also with -Dmaven.test.skip, or the other modules could not be resolved. -->
+            <configuration><skip>false</skip></configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

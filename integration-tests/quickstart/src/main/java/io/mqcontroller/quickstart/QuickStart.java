@@ -24,7 +24,8 @@ public final class QuickStart {
     private static final String TOPIC = "quickstart";
     private static final int QUEUES = 4;
     private static final int RATE_PER_S = 100;
-    private static final int SEND_TIMEOUT_MS = 500;
+    /** RocketMQ's default for {@code pollNameServerInterval}. */
+    private static final int ROUTE_REFRESH_MS = 30_000;
 
     private final Timeline timeline = new Timeline();
     private final boolean keep;
@@ -43,7 +44,7 @@ public final class QuickStart {
 
     private boolean run() throws InterruptedException {
         timeline.say(
-                "starting 3 controllers, a name server and 2 Apache RocketMQ %s brokers%s",
+                "starting 3 controllers, a name server and 2 Apache RocketMQ %s brokers%s (all-ack)",
                 Checkout.NEWEST_RELEASE, agents ? " with our agent" : "");
         try (TestCluster cluster = TestCluster.of("quickstart")
                 .kind(ControllerKind.OURS)
@@ -68,11 +69,11 @@ public final class QuickStart {
         String nameServer = cluster.nameServer().address();
         List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
         ClientProcess.createTopic(cluster.folder(), nameServer, TOPIC, QUEUES, brokers);
-        try (ClientProcess producer =
-                ClientProcess.producer(cluster.folder(), nameServer, TOPIC, "m", RATE_PER_S, SEND_TIMEOUT_MS)) {
+        try (ClientProcess producer = ClientProcess.ordinaryProducer(
+                cluster.folder(), nameServer, TOPIC, "m", RATE_PER_S, ROUTE_REFRESH_MS)) {
             cluster.await("messages flow", 60, () -> acknowledged(producer) > 3 * RATE_PER_S);
             timeline.say(
-                    "a producer sends %d messages a second; %d acknowledged so far",
+                    "a producer with RocketMQ's default settings sends up to %d messages a second; %d acknowledged so far",
                     RATE_PER_S, acknowledged(producer));
             failOver(cluster, producer, Fault.KILLED, "kill -9 of the master");
             if (agents) {
@@ -93,19 +94,24 @@ public final class QuickStart {
                 failover.oldMaster().process().pid());
         failover.strike(() -> {});
         GroupView elected = failover.awaitElection(60);
-        failover.awaitWritable(() -> sends(producer), 60);
         timeline.after(failover.noticedMs(), "the controllers have noticed");
         timeline.after(
                 failover.electedMs(),
                 "broker %d is master, masterEpoch %d",
                 elected.master().orElseThrow(),
                 elected.masterEpoch());
-        timeline.after(failover.writableMs(), "the first message sent after it is acknowledged");
+        if (!agents || fault == Fault.FROZEN) {
+            timeline.line(
+                    "        the producer waits for its next route refresh, up to 30 s%s",
+                    agents ? "" : "; with --agent it need not");
+        }
+        failover.awaitWritable(() -> sends(producer), 90);
+        timeline.after(failover.writableMs(), "the first message sent after the fault is acknowledged");
 
         GroupView healed = failover.heal(120);
         timeline.say(
                 "the old master %s: slave and in the SyncStateSet after %d ms",
-                fault == Fault.FROZEN ? "goes on (SIGCONT)" : "was started again", failover.backInSetMs());
+                fault == Fault.FROZEN ? "was resumed (SIGCONT)" : "was started again", failover.backInSetMs());
         showGroup(cluster, healed);
     }
 
@@ -121,7 +127,7 @@ public final class QuickStart {
                 .count();
         long failed = sends.size() - acknowledged;
         timeline.say(
-                "%d messages acknowledged, %d failed at the time of the switch, all read back: %d of %d lost",
+                "%d messages acknowledged, %d failed during the failover, all read back: %d of %d lost",
                 acknowledged, failed, lost, acknowledged);
         violations.stream().limit(10).forEach(violation -> timeline.line("  %s", violation));
         return violations.isEmpty();
@@ -144,7 +150,7 @@ public final class QuickStart {
         String admin = "ROCKETMQ_HOME=" + cluster.folder() + " java -cp '" + Checkout.rocketMq(Checkout.NEWEST_RELEASE)
                 + "' org.apache.rocketmq.tools.command.MQAdminStartup";
         timeline.line("");
-        timeline.line("Everything goes on until Ctrl-C. Files and logs: %s", cluster.folder());
+        timeline.line("Everything runs until Ctrl-C. Files and logs: %s", cluster.folder());
         cluster.brokers()
                 .forEach(broker -> timeline.line(
                         "  broker %s: %s, pid %d",

@@ -56,6 +56,12 @@
     <seeds/>
     <seed/>
     <firstSeed/>
+    <!-- The tests with real processes that need only a JDK and little time. All others are in the profile "extended". -->
+    <it.basic>AgentFailoverIT, FailoverIT, StoreReplicationIT, ArchivePagesIT, AgentJarIT, BadInputIT, LauncherIT</it.basic>
+    <it.includes>${it.basic}</it.includes>
+    <it.excludes>None</it.excludes>
+    <it.networkIncludes>None</it.networkIncludes>
+    <test.tags>!extended</test.tags>
     <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
 
@@ -144,6 +150,7 @@
             <trimStackTrace>false</trimStackTrace>
             <forkCount>2</forkCount>
             <argLine>${test.jvm}</argLine>
+            <groups>${test.tags}</groups>
             <systemPropertyVariables>
               <!-- Fuzzing alone needs Jazzer's instruments, which all other tests would get too: -Djazzer.hooks=true. -->
               <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
@@ -159,6 +166,8 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <includes><include>${it.includes}</include></includes>
+            <excludes><exclude>${it.excludes}</exclude></excludes>
           </configuration>
         </plugin>
       </plugins>
@@ -233,6 +242,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Exactly the tests that a build without it leaves out: they need root, other programs, or much time. -->
+      <id>extended</id>
+      <properties>
+        <it.includes>*IT</it.includes>
+        <it.excludes>${it.basic}</it.excludes>
+        <it.networkIncludes>*IT</it.networkIncludes>
+        <test.tags>extended</test.tags>
+      </properties>
+    </profile>
     <profile>
       <!-- An image for containers beside the archive. -->
       <id>image</id>

@@ -35,6 +35,26 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
+      <plugin>
+        <!-- Here, because this module is built last. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>other-tests</id>
+            <phase>verify</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <echo level="info">The tests are in two parts, and one build runs one part (docs/testing.md):</echo>
+                <echo level="info">  mvn -B verify             unit tests, simulations, failovers of real brokers</echo>
+                <echo level="info">  mvn -B verify -Pextended  tests that need root, Chromium, Prometheus, OpenSSL or more time</echo>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

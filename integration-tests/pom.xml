@@ -59,35 +59,7 @@
       <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-archive</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
       <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.0</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.4.0</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.3</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.0</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.1.4</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-4.9.7</artifactId><version>${project.version}</version><type>pom</type>
       <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
@@ -96,8 +68,42 @@
     </dependency>
   </dependencies>
 
-  <!-- The order of the build again, for releases that are laid out only when they are asked for. -->
+  <!-- The order of the build again, for what is not always laid out. -->
   <profiles>
+    <profile>
+      <id>all-tests</id>
+      <activation><property><name>!quickstart</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-archive</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.0</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.4.0</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.3</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.3.0</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.1.4</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-4.9.7</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>proxy</id>
       <activation><property><name>it.features</name></property></activation>
@@ -179,6 +185,7 @@
             <configuration>
               <skipITs>${it.skipNetwork}</skipITs>
               <groups>network</groups>
+              <includes combine.self="override"><include>${it.networkIncludes}</include></includes>
               <jvm>${project.basedir}/src/test/network/bin/java</jvm>
               <environmentVariables>
                 <IT_JAVA_HOME>${java.home}</IT_JAVA_HOME>

@@ -35,12 +35,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests TLS at the controller's port over real sockets, with certificates as {@code mqctl cert} makes them. */
+@Tag("extended")
 class ControllerTlsTest {
     private static final byte[] REMOTING = {0, 0, 0, 9, 44};
 

@@ -189,7 +189,8 @@ public final class ManagedProcess implements AutoCloseable {
 
     private void signal(String signal) {
         try {
-            Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid())).start();
+            // The shell's own, because a minimal system has no such program.
+            Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid()).start();
             if (kill.waitFor() != 0) {
                 throw new IllegalStateException("kill -" + signal + " " + pid() + " (" + name + ") failed");
             }

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a member on a real file system that is full, and that only a process of its own can see. Needs root. */
+@Tag("extended")
 class FullDiskTest {
     private static final String MOUNTED_FIRST =
             "mkdir \"$0/n0\" && mount -t tmpfs -o size=112m small-disk \"$0/n0\" && exec \"$@\"";

@@ -41,6 +41,12 @@ public final class AdminTool {
         return this;
     }
 
+    /** Connects with TLS from now on, with the certificates that this file names. */
+    public AdminTool withTls(Path settings) {
+        jvmOptions += " -Dtls.config.file=" + settings;
+        return withTls();
+    }
+
     /** Runs one command to its end and gives back what it printed. */
     public String run(String command, String... options) {
         String[] arguments = new String[options.length + 3];

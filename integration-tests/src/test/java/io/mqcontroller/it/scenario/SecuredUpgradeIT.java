@@ -1,0 +1,147 @@
+package io.mqcontroller.it.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.ControllerClient;
+import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Product;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Upgrades an older build that enforces authentication, node by node and under load. The Raft term changes only when the leader is
+ * stopped, and the master only at the one switchover that the test asks for.
+ */
+@EnabledIfSystemProperty(
+        named = "it.oldProduct",
+        matches = ".+",
+        disabledReason = "needs the directory of an older build")
+class SecuredUpgradeIT {
+    private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
+    private static final Pattern TERM = Pattern.compile("\"term\" : (\\d+)");
+
+    private TestCluster cluster;
+
+    @Test
+    void noElectionHappensThatNobodyAskedFor() throws IOException {
+        try (TestCluster prepared = TestCluster.of("secured-upgrade")
+                .version("5.5.0")
+                .agents(2)
+                .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
+                .brokerKey("useTLS", "true")
+                .brokerKey("innerClientAuthenticationCredentials", BROKERS)
+                .brokerKey(
+                        "authenticationMetadataProvider",
+                        "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider")
+                .controllerKey("authenticationEnabled", "true")
+                .controllerKey("innerClientAuthenticationCredentials", BROKERS)
+                .controllerKey("initAuthenticationUser", "{\"username\":\"alice\",\"password\":\"of-alice\"}")
+                // The test reads the group with these requests.
+                .controllerKey("authenticationWhitelist", "1004,1005,1006")
+                .prepare()) {
+            cluster = prepared;
+            Product old = new Product(Path.of(System.getProperty("it.oldProduct")));
+            cluster.controllers().nodes().forEach(node -> node.use(old));
+            cluster.brokers().forEach(broker -> broker.use(old));
+            cluster.heal();
+            try (Workload workload = Workload.startOrdinary(cluster, 2_000)) {
+                cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
+                GroupView before = cluster.awaitAllInSync();
+                upgradeControllers(workload);
+                upgradeBrokers(workload, before);
+                cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
+                workload.finishAndCheck();
+            }
+        }
+    }
+
+    /** A follower goes first and last, so that each build leads the other or follows it. */
+    private void upgradeControllers(Workload workload) {
+        List<ControllerNode> left = new ArrayList<>(cluster.controllers().nodes());
+        upgrade(cluster.controllers().followerOf(leader()), left, workload);
+        upgrade(leader(), left, workload);
+        upgrade(left.get(0), left, workload);
+    }
+
+    private void upgrade(ControllerNode node, List<ControllerNode> left, Workload workload) {
+        long expectedTerm = term() + (node == leader() ? 1 : 0);
+        node.process().terminate(30);
+        node.use(Product.underTest());
+        cluster.controllers().start(node);
+        assertTrue(left.remove(node), node.id() + " was upgraded before");
+        cluster.await("all controllers are ready", 60, cluster.controllers()::isReady);
+        workload.awaitMore(100);
+        assertEquals(expectedTerm, term(), cluster::describe);
+    }
+
+    private void upgradeBrokers(Workload workload, GroupView before) {
+        Broker master = cluster.master();
+        Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
+        upgrade(slave, workload);
+        assertEquals(before.masterEpoch(), cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+
+        cluster.await(
+                "the switchover is done",
+                60,
+                () -> mqctl(
+                                        "group",
+                                        "switchover",
+                                        TestCluster.GROUP,
+                                        "--to",
+                                        Long.toString(slave.id().orElseThrow()))
+                                .exitCode()
+                        == 0);
+        cluster.awaitAllInSync();
+        workload.awaitMore(100);
+        upgrade(master, workload);
+        assertEquals(before.masterEpoch() + 1, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+        assertEquals(slave, cluster.master());
+    }
+
+    private void upgrade(Broker broker, Workload workload) {
+        broker.process().terminate(60);
+        broker.use(Product.underTest());
+        broker.start();
+        cluster.awaitAllInSync();
+        workload.awaitMore(100);
+    }
+
+    private ControllerNode leader() {
+        return cluster.controllers().awaitLeader();
+    }
+
+    private long term() {
+        OperatorCommand.Result status = mqctl("status", "-o", "json");
+        return TERM.matcher(status.output())
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElseThrow(() -> new AssertionError(status));
+    }
+
+    private OperatorCommand.Result mqctl(String... words) {
+        List<String> command = new ArrayList<>(
+                List.of("-c", cluster.folder().resolve("controllers/n0.conf").toString()));
+        command.addAll(List.of(words));
+        return new OperatorCommand(cluster.folder(), "").run(command.toArray(String[]::new));
+    }
+
+    /** The request names no group, so it changes nothing while it is still served. */
+    private static boolean rejectsStrangers(ControllerNode node) throws IOException {
+        try (ControllerClient stranger = new ControllerClient(node.address())) {
+            return stranger.elect(Broker.CLUSTER, "no-such-group", 1, true).code() == Stranger.NO_PERMISSION;
+        }
+    }
+}

@@ -261,15 +261,23 @@ public final class ControllerTls implements PortTls {
                         .orElse(List.of());
     }
 
-    /** The names in the certificate of a controller that was dialled; none if it was not checked. */
+    /** The names in a certificate at the other end that the CAs of the controllers have signed; none if it was not verified. */
     public List<String> namesOfController(Channel channel) {
+        TlsContexts contexts = now;
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        // The handshake of an accepted connection lets any certificate through: see ClientTrust.
-        return tls != null && tls.engine().getUseClientMode() && now.settings().verifiesControllers()
-                ? certificate(channel)
-                        .map(chain -> CertificateNames.of(chain[0]))
-                        .orElse(List.of())
-                : List.of();
+        if (tls == null || !contexts.settings().verifiesControllers()) {
+            return List.of();
+        }
+        // Only a dialled connection was verified by its handshake. An accepted one lets any certificate through: see
+        // ClientTrust.
+        return certificate(channel)
+                .filter(chain -> tls.engine().getUseClientMode()
+                        ? contexts.settings().trustedControllers().isPresent()
+                        : contexts.separateControllerIssuers()
+                                .filter(issuers -> isTrusted(chain, issuers))
+                                .isPresent())
+                .map(chain -> CertificateNames.of(chain[0]))
+                .orElse(List.of());
     }
 
     private static Optional<X509Certificate[]> certificate(Channel channel) {

@@ -26,6 +26,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * @param controllers for dialling controllers; empty: without TLS
  * @param blocking for dialling controllers as a tool does
  * @param clientIssuers what certificates of clients are checked by
+ * @param separateControllerIssuers the CAs of the controllers, if those of the clients are others
  * @param accepted what those see who connect; empty: the controller's own certificate
  * @param own what is presented where this controller dials; empty: nothing
  */
@@ -36,6 +37,7 @@ record TlsContexts(
         Optional<SslContext> controllers,
         SSLContext blocking,
         Optional<X509ExtendedTrustManager> clientIssuers,
+        Optional<X509ExtendedTrustManager> separateControllerIssuers,
         Optional<CertifiedKey> accepted,
         Optional<CertifiedKey> own) {
 
@@ -62,6 +64,9 @@ record TlsContexts(
                         : Optional.empty(),
                 ToolTls.ofController(settings, dialling),
                 clientIssuers,
+                trusting(settings.trustedControllers()
+                        .filter(file -> settings.verifiesControllers()
+                                && !settings.clients().trusted().equals(Optional.of(file)))),
                 accepted,
                 dialling);
     }

@@ -61,8 +61,14 @@ class SecuredStartIT {
         String own = files.resolve("controller-n0/controller.conf").toString();
         await("both brokers have an id", () -> brokers.stream()
                 .allMatch(broker -> broker.id().isPresent()));
-        await("both are in the SyncStateSet", () -> mqctl.run("-c", own, "group", "describe", "broker-a", "-o", "json").output().lines()
-                .filter(line -> line.contains("\"inSync\" : true")).count() == 2);
+        await(
+                "both are in the SyncStateSet",
+                () -> mqctl.run("-c", own, "group", "describe", "broker-a", "-o", "json")
+                                .output()
+                                .lines()
+                                .filter(line -> line.contains("\"inSync\" : true"))
+                                .count()
+                        == 2);
         OperatorCommand.Result check = mqctl.run("-c", own, "security", "check");
         assertEquals(0, check.exitCode(), check::toString);
 

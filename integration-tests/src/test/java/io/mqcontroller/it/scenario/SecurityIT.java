@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,10 @@ class SecurityIT {
                 .controllerKey("initAuthenticationUser", "{\"username\":\"alice\",\"password\":\"of-alice\"}")
                 .controllerKey("authenticationWhitelist", LOOKING)
                 .start()) {
+            // Both take seconds, and the restart mostly waits.
+            CompletableFuture<Path> certificates = CompletableFuture.supplyAsync(() -> makeCertificates(cluster));
             aBrokerThatWouldBeShutOutIsNamedAndMended(cluster);
+            certificates.join();
             GroupView before = cluster.awaitAllInSync();
             try (Workload workload = Workload.start(cluster)) {
                 requireLogins(cluster.controllers());
@@ -60,7 +64,7 @@ class SecurityIT {
                         Stranger.served(cluster.controllers().awaitLeader().address()),
                         "what a stranger may ask: what was opened for this test");
                 onlyOperatorsChangeAnything(cluster);
-                encryptEverything(cluster);
+                encryptEverything(cluster, certificates.join());
                 cluster.await("nobody is served without TLS", 30, () -> isClosedToPlain(cluster));
                 workload.awaitMore(100);
                 workload.finishAndCheck();
@@ -136,8 +140,7 @@ class SecurityIT {
         assertTrue(events.output().contains("alice (signature)"), events.toString());
     }
 
-    /** Makes certificates, and puts them in force for all connections without a restart. */
-    private void encryptEverything(TestCluster cluster) throws IOException {
+    private Path makeCertificates(TestCluster cluster) {
         Path certificates = folder.resolve("certificates");
         OperatorCommand.Result made = new OperatorCommand(folder, "")
                 .run(
@@ -148,6 +151,11 @@ class SecurityIT {
                         "--out",
                         certificates.toString());
         assertEquals(0, made.exitCode(), made.toString());
+        return certificates;
+    }
+
+    /** Puts the certificates to use for all connections without a restart. */
+    private void encryptEverything(TestCluster cluster, Path certificates) throws IOException {
         String own = cluster.folder().resolve("controllers/n0.conf").toString();
         OperatorCommand tool =
                 new OperatorCommand(folder, cluster.controllers().awaitLeader().address());
@@ -162,6 +170,10 @@ class SecurityIT {
                 60,
                 () -> tool.run("-c", own, "security", "check-tls").exitCode() == 0);
         takeSettings(settings + "tls.server.mode=enforcing\n");
+        cluster.await("the grace period is over", 60, () -> {
+            String report = tool.run("-c", own, "security", "-o", "json").output();
+            return report.contains("\"inForce\" : true") && !report.contains("\"inForce\" : false");
+        });
     }
 
     private void takeSettings(String settings) throws IOException {

@@ -36,6 +36,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
@@ -68,6 +70,7 @@ class SecuredClusterTest {
 
     private static Path files;
     private static Endpoint endpoint;
+    private static CertifiedKey selfSigned;
 
     @TempDir
     Path home;
@@ -97,8 +100,8 @@ class SecuredClusterTest {
                 folder, "security", "init", "-c", conf, "--broker", broker, "--out", written, "--install-dir", files);
         assertEquals(0, init.exitCode(), init.text());
         Files.move(written, files);
-        CertifiedKey other = Keytool.make(new Keytool.Subject("other", List.of(), 1, true), Optional.empty());
-        Files.writeString(folder.resolve("other-ca.pem"), Certificates.write(other.chain()));
+        selfSigned = Keytool.make(new Keytool.Subject("other", List.of(), 1, false), Optional.empty());
+        Files.writeString(folder.resolve("other-ca.pem"), Certificates.write(selfSigned.chain()));
         for (String id : List.of("n0", "n1")) {
             DAEMONS.add(ControllerDaemon.start(
                     ConfigLoader.load(Optional.of(confOf(id)), Map.of(), "/nowhere"),
@@ -177,12 +180,38 @@ class SecuredClusterTest {
         assertRun(3, REQUIRES, "group list");
     }
 
-    private static SSLSocketFactory asBroker() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"self-signed, TLS failed", "broker, not a controller's"})
+    void mqctlSendsNothingToAFalseController(String certificate, String cause) throws Exception {
+        CertifiedKey shown = certificate.equals("broker") ? brokersKey() : selfSigned;
+        try (ServerSocket port = ToolTls.context(List.of(), Optional.of(shown))
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            port.setSoTimeout(30_000);
+            CompletableFuture<MqctlRun> run = CompletableFuture.supplyAsync(
+                    () -> mqctl("-c " + confOf("n0") + " group list --endpoints 127.0.0.1:" + port.getLocalPort()));
+            assertEquals(-1, firstByte(port.accept()));
+            assertEquals(3, run.get().exitCode(), run.get().text());
+            assertTrue(run.get().text().contains(cause), run.get().text());
+        }
+    }
+
+    private static int firstByte(Socket accepted) {
+        try (accepted) {
+            accepted.setSoTimeout(30_000);
+            return accepted.getInputStream().read();
+        } catch (IOException closedByMqctl) {
+            return -1;
+        }
+    }
+
+    private static CertifiedKey brokersKey() throws IOException {
         Path group = files.resolve("group-C-a");
-        return ToolTls.context(
-                        Certificates.read(group.resolve("ca.pem")),
-                        Optional.of(CertifiedKey.read(
-                                group.resolve("cert.pem"), group.resolve("key.pem"), Optional.empty())))
+        return CertifiedKey.read(group.resolve("cert.pem"), group.resolve("key.pem"), Optional.empty());
+    }
+
+    private static SSLSocketFactory asBroker() throws IOException {
+        return ToolTls.context(Certificates.read(files.resolve("group-C-a/ca.pem")), Optional.of(brokersKey()))
                 .getSocketFactory();
     }
 

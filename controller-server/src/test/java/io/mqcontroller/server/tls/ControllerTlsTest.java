@@ -212,13 +212,45 @@ class ControllerTlsTest {
     @Test
     void onlyCertificatesOfTheIssuerSayWhoSomebodyIs() throws Exception {
         start(filesOf("controller-n0"), 5_000);
-        for (String holder : List.of("operator-alice", "strangers/operator-alice")) {
+        connectAs("operator-alice", "strangers/operator-alice");
+        assertEquals(List.of(List.of("mqcontroller://c/operator/alice", "alice"), List.of()), clients);
+        assertEquals(List.of(), takenForControllers);
+    }
+
+    @Test
+    void eachTrustedCaVouchesForItsOwnCertificates() throws Exception {
+        Path both = Files.writeString(
+                folder.resolve("both.pem"),
+                Files.readString(certificates.resolve("ca/cert.pem"))
+                        + Files.readString(certificates.resolve("strangers/ca/cert.pem")));
+        start(
+                filesOf("controller-n0")
+                        .replace(certificates.resolve("controller-n0/ca.pem").toString(), both.toString()),
+                5_000);
+        connectAs("operator-alice", "strangers/operator-alice");
+        List<String> alice = List.of("mqcontroller://c/operator/alice", "alice");
+        assertEquals(List.of(alice, alice), clients);
+    }
+
+    @Test
+    void anAcceptedPeerIsVerifiedWithTheControllersOwnCa() throws Exception {
+        String ofClients = "tls.server.trustCertPath=";
+        start(
+                filesOf("controller-n0")
+                        .replace(
+                                ofClients + certificates.resolve("controller-n0"),
+                                ofClients + certificates.resolve("strangers/operator-alice")),
+                5_000);
+        connectAs("controller-n1", "strangers/operator-alice");
+        assertEquals(List.of("mqcontroller://c/controller/n1", "127.0.0.1", "n1"), takenForControllers);
+    }
+
+    private void connectAs(String... holders) throws IOException {
+        for (String holder : holders) {
             try (Socket socket = encrypted(plain(), keyOf(holder))) {
                 assertEcho(socket);
             }
         }
-        assertEquals(List.of(List.of("mqcontroller://c/operator/alice", "alice"), List.of()), clients);
-        assertEquals(List.of(), takenForControllers);
     }
 
     @Test

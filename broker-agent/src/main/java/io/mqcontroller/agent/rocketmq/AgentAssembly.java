@@ -13,6 +13,8 @@ import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
 import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.log.Backlog;
+import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
@@ -73,6 +75,7 @@ final class AgentAssembly {
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
     private final PeerClient peers;
+    private final LogExtentWatch extent;
     private final RocketMqBrokerReplica replica;
     private final BrokerAgent agent;
     /** Empty until the broker runs, and if none is wanted. */
@@ -116,8 +119,9 @@ final class AgentAssembly {
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
+        extent = new LogExtentWatch(store, Backlog.Progress.of(broker));
         replica = new RocketMqBrokerReplica(
-                new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer),
+                new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),
                 tables,
                 writes,
                 forwarding,
@@ -243,6 +247,7 @@ final class AgentAssembly {
     void start() throws IOException {
         comparer.ifPresent(LogComparer::start);
         virtualIp.start();
+        extent.start();
         agent.start();
         if (config.companion()) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
@@ -256,6 +261,7 @@ final class AgentAssembly {
             OrderlyStop.giveRoleBack(agent, replica, forwarding, virtualIp);
         } finally {
             services.close(housekeeping);
+            extent.close();
             comparer.ifPresent(LogComparer::close);
             try {
                 stopBroker.run();

@@ -12,6 +12,7 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
@@ -20,6 +21,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -49,6 +51,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final StoreHealth health;
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
+    private final LogExtentWatch extent;
     private final BrokerTables tables;
     private final WritesInProgress writes;
     private final ClientForwarding forwarding;
@@ -75,7 +78,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             StoreRoleSwitch roles,
             StoreHealth health,
             DamageReports damageReports,
-            Optional<LogComparer> comparer) {}
+            Optional<LogComparer> comparer,
+            LogExtentWatch extent) {}
 
     RocketMqBrokerReplica(
             Store parts, BrokerTables tables, WritesInProgress writes, ClientForwarding forwarding, PeerClient peers) {
@@ -87,6 +91,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         health = parts.health();
         damageReports = parts.damageReports();
         comparer = parts.comparer();
+        extent = parts.extent();
         this.tables = tables;
         this.writes = writes;
         this.forwarding = forwarding;
@@ -255,6 +260,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<LogComparison> logComparison() {
         return comparer.map(LogComparer::report);
+    }
+
+    @Override
+    public Optional<LogExtent> logExtent() {
+        return Optional.of(extent.extent());
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -28,6 +29,20 @@ public final class Backlog {
 
         /** The next offset to deliver by delay level, which is the id of its queue plus 1. */
         Map<Integer, Long> delayLevels();
+
+        static Progress of(BrokerController broker) {
+            return new Progress() {
+                @Override
+                public Map<String, ? extends Map<Integer, Long>> consumers() {
+                    return broker.getConsumerOffsetManager().getOffsetTable();
+                }
+
+                @Override
+                public Map<Integer, Long> delayLevels() {
+                    return broker.getScheduleMessageService().getOffsetTable();
+                }
+            };
+        }
     }
 
     public Backlog(DefaultMessageStore store, Progress progress) {

@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.LogExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -22,6 +24,8 @@ public final class LogExtentWatch {
     private final DefaultMessageStore store;
     private final Backlog backlog;
     private final boolean tailKept;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-backlog"));
     private volatile long backlogOffset;
     private long durableOffset;
 
@@ -38,16 +42,20 @@ public final class LogExtentWatch {
                 || store.getMessageStoreConfig().getFlushDiskType() == FlushDiskType.SYNC_FLUSH;
     }
 
-    /** Scans the queues for the backlog now, and again until this thread is shut down. */
-    public void scanOn(ScheduledExecutorService thread) {
-        thread.execute(() -> scanAndRepeat(thread));
+    /** Scans the queues for the backlog now, and again until {@link #close}. */
+    public void start() {
+        thread.execute(this::scanAndRepeat);
     }
 
-    private void scanAndRepeat(ScheduledExecutorService thread) {
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    private void scanAndRepeat() {
         long beganNanos = System.nanoTime();
         scan(System.currentTimeMillis());
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        thread.schedule(() -> scanAndRepeat(thread), Math.max(SCAN_PERIOD_MS, REST * tookMs), TimeUnit.MILLISECONDS);
+        thread.schedule(this::scanAndRepeat, Math.max(SCAN_PERIOD_MS, REST * tookMs), TimeUnit.MILLISECONDS);
     }
 
     /** Finds the backlog by this time of day. */

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.config;
 import io.mqcontroller.controller.config.ControllerConfig.LogFormat;
 import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.Secrets;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import java.io.IOException;
@@ -116,7 +117,7 @@ public final class ConfigLoader {
             mistakes.add(file + ": " + e.getMessage());
             return false;
         }
-        given.repeated().forEach(repeated -> mistakes.add(file + ": " + withoutSecret(repeated)));
+        given.repeated().forEach(repeated -> mistakes.add(file + ": " + repeated));
         List<String> ofRocketMq = new ArrayList<>();
         given.values().forEach((name, text) -> {
             Optional<Setting<?>> setting = Settings.namedInAnyCase(name);
@@ -125,7 +126,7 @@ public final class ConfigLoader {
             } else if (RocketMqKeys.contains(name)) {
                 ofRocketMq.add(name);
             } else {
-                takeUnknown(file, name);
+                takeUnknown(file, name, Secrets.shownKey(name, text));
             }
         });
         if (!values.containsKey(Settings.PEERS.name())
@@ -139,13 +140,6 @@ public final class ConfigLoader {
                     + "\" cause=\"settings of RocketMQ's programs, for which this controller has no use\"");
         }
         return true;
-    }
-
-    /** The mistake begins with the key, and has its values. */
-    private static String withoutSecret(String repeated) {
-        String name = repeated.substring(0, repeated.indexOf(' '));
-        boolean secret = Settings.namedInAnyCase(name).filter(Setting::secret).isPresent();
-        return secret ? name + " is given twice, with different values: keep one" : repeated;
     }
 
     /** Reads the keys of TLS that RocketMQ's programs are given as Java options. */
@@ -162,12 +156,12 @@ public final class ConfigLoader {
                 "Java option -D" + SecuritySettings.TLS_FILE.name());
     }
 
-    private void takeUnknown(Path file, String name) {
+    private void takeUnknown(Path file, String name, String shown) {
         Settings.similar(name)
                 .ifPresentOrElse(
-                        meant -> mistakes.add(file + ": " + name + " is not a key; did you mean " + meant + "?"),
+                        meant -> mistakes.add(file + ": " + shown + " is not a key; did you mean " + meant + "?"),
                         () -> notices.add(
-                                "event=config_key_unknown key=\"" + name + "\" cause=\"neither this controller"
+                                "event=config_key_unknown key=\"" + shown + "\" cause=\"neither this controller"
                                         + " nor RocketMQ has such a key; it sets nothing\""));
     }
 
@@ -217,6 +211,10 @@ public final class ConfigLoader {
         boolean given = before != null && !before.origin().equals(EffectiveValues.DEFAULT);
         if (given && SecuritySettings.isOne(setting) && !before.text().equals(text)) {
             mistakes.add(TlsSource.contradiction(setting, before, new Value(text, origin)));
+            return;
+        }
+        if (!setting.secret() && Secrets.isJoinedTo(text)) {
+            mistakes.add(givenName + " (" + origin + ") " + Secrets.IN_OTHER_VALUE);
             return;
         }
         try {

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.config;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -10,9 +11,6 @@ import java.util.TreeMap;
 
 /** The name by which somebody signs, and the secret that goes with it. */
 public record Credentials(String name, String secret) {
-    /** The key of RocketMQ's distribution, in {@code conf/tools.yml}: everybody has it, so it proves nothing. */
-    private static final Credentials OF_THE_DISTRIBUTION = new Credentials("rocketmq2", "12345678");
-
     private static final JsonFactory JSON = new JsonFactory();
 
     public Credentials {
@@ -33,17 +31,11 @@ public record Credentials(String name, String secret) {
             throw new IllegalArgumentException(
                     "must be {\"" + nameMember + "\":\"…\",\"" + secretMember + "\":\"…\"}, both with a text");
         }
-        return of(name, secret);
-    }
-
-    /** Refuses the key that everybody has. */
-    static Credentials of(String name, String secret) {
-        Credentials credentials = new Credentials(name, secret);
-        if (credentials.equals(OF_THE_DISTRIBUTION)) {
+        if (Secrets.isSample(secret)) {
             throw new IllegalArgumentException(
-                    "is the key that RocketMQ's distribution has in conf/tools.yml, which everybody knows; make one of your own");
+                    "has the secret of RocketMQ's sample files, which everybody knows; choose a long random one");
         }
-        return credentials;
+        return new Credentials(name, secret);
     }
 
     private static Map<String, String> members(String text) {

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.config;
 import io.mqcontroller.controller.api.ConfigurationAccess;
 import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
@@ -20,10 +20,6 @@ import java.util.zip.CRC32;
  * and never wait; changes are made one after the other, and are durable before they take effect.
  */
 public final class LiveConfig implements ConfigurationAccess {
-    /** Words in names that nobody here has defined, for which a secret may be given all the same. */
-    private static final Pattern SOUNDS_SECRET =
-            Pattern.compile("password|passwd|secret|token|credential|private", Pattern.CASE_INSENSITIVE);
-
     private final ChangesFile file;
     private volatile EffectiveValues values;
     private volatile Consumer<Changed> listener = changed -> {};
@@ -194,9 +190,7 @@ public final class LiveConfig implements ConfigurationAccess {
 
     /** The value as logs and the history show it. */
     public static String shown(String key, String value) {
-        return Settings.named(key)
-                .map(setting -> setting.shown(value))
-                .orElseGet(() -> SOUNDS_SECRET.matcher(key).find() ? Setting.NOT_SHOWN : value);
+        return Settings.named(key).map(setting -> setting.shown(value)).orElseGet(() -> Secrets.shownValue(key, value));
     }
 
     private String changeableNames() {

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.config;
 
+import io.mqcontroller.proto.config.Secrets;
 import java.util.Objects;
 
 /**
@@ -22,7 +23,7 @@ record Setting<T>(
         boolean secret,
         String doc) {
     /** Stands for the value of a secret key wherever values are shown. */
-    static final String NOT_SHOWN = "(not shown)";
+    static final String NOT_SHOWN = Secrets.NOT_SHOWN;
 
     Setting {
         Objects.requireNonNull(name, "name");
@@ -51,6 +52,6 @@ record Setting<T>(
 
     /** The value as it may be shown. */
     String shown(String text) {
-        return secret && !text.isEmpty() ? NOT_SHOWN : text;
+        return (secret && !text.isEmpty()) || Secrets.isAssignedIn(text) ? NOT_SHOWN : text;
     }
 }

@@ -3,11 +3,15 @@ package io.mqcontroller.server.access;
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.Credentials;
 import io.mqcontroller.controller.config.UserRole;
+import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +54,20 @@ public record Users(Map<String, User> byName) {
     }
 
     Optional<User> find(String name) {
-        return Optional.ofNullable(byName.get(name));
+        return Optional.ofNullable(byName.get(name)).filter(user -> !Secrets.isSample(user.secret()));
+    }
+
+    /** Names the users that cannot authenticate. They are no error, which would keep the other changes of the file from counting. */
+    public Optional<String> warning() {
+        List<String> names = byName.keySet().stream()
+                .filter(name -> find(name).isEmpty())
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "authenticationUserFile: these users are rejected, because they have the secret of RocketMQ's sample"
+                                + " files, which everybody knows: " + String.join(", ", names));
     }
 
     /** These users, with the objects of {@code before} for those that are unchanged: a session lasts as long as its user's object. */
@@ -83,7 +100,7 @@ public record Users(Map<String, User> byName) {
                     "authenticationUserFile: others than its owner may read " + file + ": chmod 600 " + file);
         }
         int number = 0;
-        for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
+        for (String line : linesOf(file)) {
             number++;
             if (line.isBlank() || line.startsWith("#")) {
                 continue;
@@ -95,6 +112,19 @@ public record Users(Map<String, User> byName) {
                         + " must be a name, operator, reader or broker, and a secret");
             }
             users.put(words[0], new User(role.get(), words[2]));
+        }
+    }
+
+    private static List<String> linesOf(Path file) throws IOException {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(ConfigFile.bytesOf(file)))
+                    .toString()
+                    .lines()
+                    .toList();
+        } catch (IllegalArgumentException tooLarge) {
+            throw new IOException("authenticationUserFile: " + file + " " + tooLarge.getMessage(), tooLarge);
         }
     }
 

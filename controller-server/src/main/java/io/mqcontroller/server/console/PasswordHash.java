@@ -1,7 +1,9 @@
 package io.mqcontroller.server.console;
 
+import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -50,7 +52,9 @@ public final class PasswordHash {
      */
     public static PasswordHash read(Path file) throws IOException {
         try {
-            String[] parts = Files.readString(file).strip().split(":");
+            String[] parts = new String(ConfigFile.bytesOf(file), StandardCharsets.UTF_8)
+                    .strip()
+                    .split(":");
             if (parts.length == 4 && parts[0].equals(NAME)) {
                 int iterations = Integer.parseInt(parts[1]);
                 byte[] salt = Base64.getDecoder().decode(parts[2]);
@@ -72,6 +76,7 @@ public final class PasswordHash {
     /** Compares in constant time. */
     boolean matches(String password) {
         return password.length() <= MAX_PASSWORD_CHARS
+                && !Secrets.isSample(password)
                 && MessageDigest.isEqual(hash, derive(password.toCharArray(), iterations, salt));
     }
 

@@ -45,7 +45,7 @@ final class DaemonSecurity {
     private final Path marker;
     private final LogThrottle markLog = new LogThrottle(60_000);
     private final Executor mayBlock;
-    private Users users;
+    private volatile Users users;
     private volatile Optional<String> problemWithUsers = Optional.empty();
     private boolean waiting;
     /** Whether the marker file exists. */
@@ -64,6 +64,7 @@ final class DaemonSecurity {
                 config.members().values().stream().map(HostPort::host).collect(Collectors.toSet()),
                 mayBlock);
         users = Users.read(config.access());
+        warnOf(users);
         access = new AccessControl(
                 config.cluster(),
                 config.access(),
@@ -141,7 +142,7 @@ final class DaemonSecurity {
     List<HealthCheck> checks() {
         return List.of(
                 new HealthCheck("tls_files", tls::problem, false),
-                new HealthCheck("user_file", () -> problemWithUsers, false),
+                new HealthCheck("user_file", () -> problemWithUsers.or(users::warning), false),
                 new HealthCheck(
                         "authentication",
                         () -> access.enforcement().isWaiting()
@@ -160,6 +161,7 @@ final class DaemonSecurity {
                 users = read;
                 access.use(read);
                 LOG.info("event=users_taken names=\"{}\"", read.byName().keySet());
+                warnOf(read);
             }
             problemWithUsers = Optional.empty();
         } catch (IOException e) {
@@ -168,6 +170,10 @@ final class DaemonSecurity {
             }
             problemWithUsers = Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static void warnOf(Users users) {
+        users.warning().ifPresent(warning -> LOG.warn("event=users_refused cause=\"{}\"", warning));
     }
 
     private void onBlockingThread(Runnable work) {

@@ -17,7 +17,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A broker's configuration file, read so that RocketMQ and the agent understand the same, and so that a broker that
@@ -53,6 +53,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
     public static BrokerConf read(Path file, Set<String> keys, String home) {
         List<String> notices = new ArrayList<>();
         Properties properties = understood(file, bytesOf(file), keys, home, notices);
+        rejectJoinedLines(file, properties, keys);
         WRITTEN_BY_ROCKETMQ.forEach((key, value) -> {
             if (properties.remove(key, value)) {
                 notices.add(key + "=" + value
@@ -104,9 +105,20 @@ public record BrokerConf(Properties properties, List<String> notices) {
         return line.toString();
     }
 
+    /** The secret would be shown wherever that value is, also in RocketMQ's own log, and it is missing where it belongs. */
+    private static void rejectJoinedLines(Path file, Properties conf, Set<String> keys) {
+        for (String key : conf.stringPropertyNames()) {
+            if (keys.contains(key) && !Secrets.isKey(key) && Secrets.isJoinedTo(conf.getProperty(key))) {
+                throw new IllegalArgumentException(file + ": " + key + " " + Secrets.IN_OTHER_VALUE);
+            }
+        }
+    }
+
     private static byte[] bytesOf(Path file) {
         try {
-            return Files.readAllBytes(file);
+            return ConfigFile.bytesOf(file);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " can't be read: " + e, e);
         }
@@ -138,7 +150,10 @@ public record BrokerConf(Properties properties, List<String> notices) {
         }
         boolean usedSo = fit(literal, home) > fit(meant, home);
         notices.add("RocketMQ's own broker reads otherwise what " + file + " says of "
-                + String.join(", ", new TreeSet<>(differing.stringPropertyNames()))
+                + differing.stringPropertyNames().stream()
+                        .sorted()
+                        .map(key -> keys.contains(key) ? key : Secrets.shownKey(key, differing.getProperty(key)))
+                        .collect(Collectors.joining(", "))
                 + ": to it quotes, ~, remarks behind a value, letter case and byte-order marks matter"
                 + (usedSo ? ". This store has been used so, and it is read so here too" : ""));
         return usedSo ? literal : meant;
@@ -231,7 +246,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
         List<String> unknown = conf.stringPropertyNames().stream()
                 .filter(key -> !keys.contains(key) && !key.equals(OLD_FILE_BYTES))
                 .sorted()
-                .map(key -> key
+                .map(key -> Secrets.shownKey(key, conf.getProperty(key))
                         + keys.stream()
                                 .filter(known -> EditDistance.between(known, key) <= known.length() / 8)
                                 .findFirst()

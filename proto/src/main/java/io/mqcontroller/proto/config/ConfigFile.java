@@ -1,6 +1,7 @@
 package io.mqcontroller.proto.config;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -19,9 +20,12 @@ import java.util.regex.Pattern;
  * an editor or a web page has put there.
  *
  * @param values by key; the last one counts if a key is repeated
- * @param repeated a line for each key that has two values
+ * @param repeated a line for each key that has two values; without them if they may be secrets
  */
 public record ConfigFile(SortedMap<String, String> values, List<String> repeated) {
+    /** The size limit of a configuration file. One with all of RocketMQ's keys has about 20 KiB. */
+    public static final int MAX_BYTES = 1 << 20;
+
     /** A semicolon, or what people type in its place. No address has any of these. */
     private static final Pattern ADDRESS_SEPARATORS = Pattern.compile("[;,；，、\\s]+");
 
@@ -39,7 +43,23 @@ public record ConfigFile(SortedMap<String, String> values, List<String> repeated
      * @throws IllegalArgumentException that says what is wrong with its text, and what would be right
      */
     public static ConfigFile read(Path file) throws IOException {
-        return parse(Files.readAllBytes(file));
+        return parse(bytesOf(file));
+    }
+
+    /**
+     * Reads the bytes of any file with settings. Also safe for a device or a pipe, which tell no size.
+     *
+     * @throws IllegalArgumentException if there are more than {@link #MAX_BYTES}
+     */
+    public static byte[] bytesOf(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IllegalArgumentException(
+                        "is larger than 1 MiB, the limit for a configuration file; check that the path names the right file");
+            }
+            return bytes;
+        }
     }
 
     /** Reads the bytes of a file, as {@link #read} does. */
@@ -95,7 +115,10 @@ public record ConfigFile(SortedMap<String, String> values, List<String> repeated
         }
         String before = values.put(name, text);
         if (before != null && !before.equals(text)) {
-            repeated.add(name + " is given twice, as " + before + " and as " + text + ": keep one");
+            String both = "as " + before + " and as " + text;
+            boolean secret = !Secrets.shownValue(name, both).equals(both);
+            repeated.add(Secrets.shownKey(name, both) + " is given twice, " + (secret ? "with different values" : both)
+                    + ": keep one");
         }
     }
 

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.config;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.VirtualIpSetup;
 import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.config.Secrets;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -75,6 +76,7 @@ public record BrokerSettings(
         }
         BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
         store.overruled().ifPresent(notices::add);
+        notices.addAll(CredentialsCheck.warnings(properties));
         notices.addAll(UncopiedProgress.warnings(parts));
         BrokerSettings settings =
                 new BrokerSettings(broker, server, client, store, auth, properties, List.copyOf(notices));
@@ -123,6 +125,7 @@ public record BrokerSettings(
             errors.add("ROCKETMQ_HOME is not set");
         }
         errors.addAll(AgentConfig.mistakes(properties));
+        errors.addAll(CredentialsCheck.errors(properties));
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", errors));
         }
@@ -165,7 +168,7 @@ public record BrokerSettings(
         values.replace(
                 "enableBuildConsumeQueueConcurrently", Boolean.toString(store.isEnableBuildConsumeQueueConcurrently()));
         return values.entrySet().stream()
-                .map(entry -> SECRET_KEYS.contains(entry.getKey())
+                .map(entry -> (SECRET_KEYS.contains(entry.getKey()) || Secrets.isAssignedIn(entry.getValue()))
                                 && !entry.getValue().matches("|\\{}")
                         ? "# " + entry.getKey() + "=(not shown)"
                         : BrokerConf.line(entry.getKey(), entry.getValue()))

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.mqcontroller.server.log.OneLineLayout;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -14,12 +15,11 @@ final class RecentLog extends AppenderBase<ILoggingEvent> implements AutoCloseab
     private static final int MAX_LINE_LENGTH = 4_000;
 
     private final int maxLines;
-    private final PatternLayout layout = new PatternLayout();
+    private final PatternLayout layout = new OneLineLayout();
     private final Deque<String> lines = new ArrayDeque<>();
 
     private RecentLog(int maxLines) {
         this.maxLines = maxLines;
-        layout.setPattern("%d{\"yyyy-MM-dd'T'HH:mm:ss.SSSXXX\"} %-5level [%thread] %logger{0} %msg%n");
     }
 
     /** Keeps all lines from now on. Does nothing in a host process that does not log by Logback. */

@@ -24,8 +24,13 @@ import picocli.CommandLine.Option;
 /** {@code mqctl store}: inspects and compares stores of stopped controllers. */
 @Command(
         name = "store",
-        subcommands = {StoreCommand.Inspect.class, StoreLogCommand.class, StoreCommand.Verify.class},
-        description = "Looks into the store of a controller that is stopped. Changes nothing in it.")
+        subcommands = {
+            StoreCommand.Inspect.class,
+            StoreLogCommand.class,
+            StoreCommand.Verify.class,
+            StorePeersCommand.class
+        },
+        description = "Looks into the store of a controller that is stopped. Only peers --set changes it.")
 public final class StoreCommand extends CommandGroup {
     /** Base class of commands that read the store named in a configuration file. */
     public abstract static class OfConfiguration extends SessionCommand {

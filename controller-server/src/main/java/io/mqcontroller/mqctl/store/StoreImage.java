@@ -37,6 +37,16 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
      * @throws CallException if the store is damaged, in use, or not there
      */
     public static StoreImage read(ControllerConfig config) throws CallException {
+        return withCopy(config, StoreImage::read);
+    }
+
+    /** Work on an open store. */
+    interface Use<T> {
+        T apply(RocksLogStore log) throws IOException;
+    }
+
+    /** Opens a copy of the store, because opening one writes to it. */
+    static <T> T withCopy(ControllerConfig config, Use<T> use) throws CallException {
         Path store = config.store().resolve("raft");
         if (!Files.isDirectory(store)) {
             throw new CallException(
@@ -48,7 +58,7 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
             Path copy = Files.createTempDirectory("mqctl-store");
             try {
                 copy(store, copy);
-                return readCopy(config, copy);
+                return with(config, copy, use);
             } finally {
                 Folders.delete(copy);
             }
@@ -86,17 +96,21 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
         }
     }
 
-    private static StoreImage readCopy(ControllerConfig config, Path copy) throws IOException {
-        try (RocksLogStore log = RocksLogStore.open(copy, new StoreOwner(config.cluster(), config.self()))) {
-            RecoveredState recovered = log.recover();
-            ReplicatedState state = ReplicatedState.EMPTY;
-            if (recovered.snapshot().isPresent()) {
-                try (InputStream content = log.openSnapshot(recovered.snapshot().get())) {
-                    state = SnapshotCodec.read(content);
-                }
-            }
-            return new StoreImage(recovered, state);
+    static <T> T with(ControllerConfig config, Path directory, Use<T> use) throws IOException {
+        try (RocksLogStore log = RocksLogStore.open(directory, new StoreOwner(config.cluster(), config.self()))) {
+            return use.apply(log);
         }
+    }
+
+    private static StoreImage read(RocksLogStore log) throws IOException {
+        RecoveredState recovered = log.recover();
+        ReplicatedState state = ReplicatedState.EMPTY;
+        if (recovered.snapshot().isPresent()) {
+            try (InputStream content = log.openSnapshot(recovered.snapshot().get())) {
+                state = SnapshotCodec.read(content);
+            }
+        }
+        return new StoreImage(recovered, state);
     }
 
     /** The replicated state after all that is known to be committed. */

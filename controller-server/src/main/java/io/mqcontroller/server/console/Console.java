@@ -37,7 +37,12 @@ public final class Console implements AutoCloseable {
             byPath.put("/api/v1/undrain", actions::undrain);
             byPath.put("/api/v1/elect", actions::elect);
         }
-        site = new HttpSite(Map.of(), byPath, Map.of("/api/v1/events", calls::events));
+        site = new HttpSite(
+                Map.of(),
+                byPath,
+                Map.of(
+                        "/api/v1/events",
+                        (request, outlet) -> calls.events(request, signIn.whileUserCounts(request, outlet))));
         feed.start();
     }
 

@@ -9,6 +9,7 @@ import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.Right;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
+import io.mqcontroller.server.http.HttpStream.Outlet;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +34,7 @@ final class SignIn {
     private static final JsonFactory JSON = new JsonFactory();
 
     private static final String BY_PASSWORD = "console";
+    private static final int MAX_THROTTLED = 64;
 
     private final Optional<PasswordHash> password;
     private final AccessControl access;
@@ -37,8 +42,10 @@ final class SignIn {
     private final String cookie;
     private final Executor thread;
 
-    /** Used by {@link #thread} only. */
+    /** For the password without a name. Users with a name are throttled as on every other protocol. */
     private final SignInThrottle attempts;
+
+    private final Semaphore throttled = new Semaphore(MAX_THROTTLED);
 
     /**
      * @param password that signs in without a name, if there is one
@@ -62,9 +69,7 @@ final class SignIn {
                 return CompletableFuture.completedFuture(state(whoIs(request)));
             case "POST":
                 Optional<Answer> refusal = refusal(request);
-                return refusal.isPresent()
-                        ? CompletableFuture.completedFuture(refusal.get())
-                        : CompletableFuture.supplyAsync(() -> begin(request), thread);
+                return refusal.isPresent() ? CompletableFuture.completedFuture(refusal.get()) : begin(request);
             case "DELETE":
                 sessions.end(token(request));
                 return CompletableFuture.completedFuture(withCookie(request, state(Optional.empty()), "", 0));
@@ -109,33 +114,67 @@ final class SignIn {
         return members;
     }
 
-    private Answer begin(Request request) {
-        String host = request.remote().replaceFirst(":[0-9]+$", "");
-        long waitSeconds = attempts.waitSeconds(host);
-        if (waitSeconds > 0) {
-            Answer wait = ConsoleCalls.said(429, "a wrong password was given just now; wait " + waitSeconds + " s");
-            return new Answer(429, wait.contentType(), wait.body(), Map.of("Retry-After", Long.toString(waitSeconds)));
-        }
+    private CompletionStage<Answer> begin(Request request) {
         Map<String, String> given = members(request.body());
-        Optional<Caller> who =
-                identify(request.caller(), given.getOrDefault("name", ""), given.getOrDefault("password", ""));
-        if (who.isEmpty()) {
-            attempts.wrong(host);
-            LOG.warn("event=console_sign_in remote={} result=refused", request.remote());
-            return ConsoleCalls.said(403, "this is not the password");
+        String name = given.getOrDefault("name", "");
+        String secret = given.getOrDefault("password", "");
+        if (!name.isEmpty()) {
+            return beginAsUser(request, name, secret);
         }
-        attempts.right(host);
-        LOG.info("event=console_sign_in remote={} result=done", request.remote());
-        return withCookie(request, state(who), sessions.begin(who.get()), SignInSessions.LONGEST_SECONDS);
+        // Also before the queue of the thread, so that a flood does not fill that.
+        return tooEarly(request)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> CompletableFuture.supplyAsync(
+                        () -> tooEarly(request).orElseGet(() -> beginByPassword(request, secret)), thread));
     }
 
-    private Optional<Caller> identify(Caller caller, String name, String secret) {
-        if (name.isEmpty()) {
-            return password.filter(hash -> hash.matches(secret))
-                    .map(right -> caller.as(UserRole.OPERATOR, BY_PASSWORD, Caller.Proof.SECRET));
+    private CompletionStage<Answer> beginAsUser(Request request, String name, String secret) {
+        long throttleMs = access.throttleMs(request.caller(), name);
+        if (throttleMs == 0) {
+            Caller user = access.signedIn(request.caller(), name, secret);
+            return CompletableFuture.completedFuture(
+                    Right.READ.isHeldBy(user.role())
+                            ? signedIn(request, user, access.sessionOf(user))
+                            : wrongPassword());
         }
-        Caller found = access.proved(caller, name, secret::equals, Caller.Proof.SECRET);
-        return Optional.of(found).filter(user -> Right.READ.isHeldBy(user.role()));
+        if (!throttled.tryAcquire()) {
+            return CompletableFuture.completedFuture(retryAfter(1));
+        }
+        return CompletableFuture.runAsync(
+                        throttled::release,
+                        CompletableFuture.delayedExecutor(throttleMs, TimeUnit.MILLISECONDS, thread))
+                .thenCompose(waited -> beginAsUser(request, name, secret));
+    }
+
+    private Answer beginByPassword(Request request, String secret) {
+        String host = request.caller().host();
+        if (password.filter(hash -> hash.matches(secret)).isEmpty()) {
+            attempts.wrong(host);
+            LOG.warn("event=console_sign_in remote={} result=refused", request.remote());
+            return wrongPassword();
+        }
+        attempts.right(host);
+        return signedIn(request, request.caller().as(UserRole.OPERATOR, BY_PASSWORD, Caller.Proof.SECRET), () -> true);
+    }
+
+    private Answer signedIn(Request request, Caller who, BooleanSupplier userCounts) {
+        LOG.info("event=console_sign_in remote={} result=done", request.remote());
+        return withCookie(
+                request, state(Optional.of(who)), sessions.begin(who, userCounts), SignInSessions.LONGEST_SECONDS);
+    }
+
+    private Optional<Answer> tooEarly(Request request) {
+        long waitSeconds = attempts.waitSeconds(request.caller().host());
+        return waitSeconds > 0 ? Optional.of(retryAfter(waitSeconds)) : Optional.empty();
+    }
+
+    private static Answer retryAfter(long seconds) {
+        Answer wait = ConsoleCalls.said(429, "a wrong password was given just now; wait " + seconds + " s");
+        return new Answer(429, wait.contentType(), wait.body(), Map.of("Retry-After", Long.toString(seconds)));
+    }
+
+    private static Answer wrongPassword() {
+        return ConsoleCalls.said(403, "this is not the password");
     }
 
     /** Who acts, for the history: with the password alone the address says more. */
@@ -170,6 +209,26 @@ final class SignIn {
     Optional<Caller> whoIs(Request request) {
         String token = token(request);
         return token.isEmpty() ? Optional.empty() : sessions.use(token);
+    }
+
+    /** The outlet of an event stream, closed as soon as the user of the request's session is removed or changed. */
+    Outlet whileUserCounts(Request request, Outlet outlet) {
+        BooleanSupplier counts = sessions.userCounts(token(request));
+        return new Outlet() {
+            @Override
+            public boolean send(byte[] bytes) {
+                if (counts.getAsBoolean()) {
+                    return outlet.send(bytes);
+                }
+                outlet.close();
+                return false;
+            }
+
+            @Override
+            public void close() {
+                outlet.close();
+            }
+        };
     }
 
     private String token(Request request) {

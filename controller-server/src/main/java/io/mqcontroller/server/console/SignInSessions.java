@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Sessions of signed-in operators. Kept in memory only: a restart ends them. Any thread. */
@@ -31,10 +32,14 @@ final class SignInSessions {
     }
 
     /** @param who has signed in */
-    private record Session(Caller who, long beganNanos, long usedNanos) {}
+    private record Session(Caller who, BooleanSupplier userCounts, long beganNanos, long usedNanos) {}
 
-    /** Begins a session; the oldest one ends if there are too many. */
-    synchronized String begin(Caller who) {
+    /**
+     * Begins a session; the oldest one ends if there are too many.
+     *
+     * @param userCounts the session ends when this turns false
+     */
+    synchronized String begin(Caller who, BooleanSupplier userCounts) {
         if (sessions.size() == MAX_SESSIONS) {
             sessions.remove(sessions.keySet().iterator().next());
         }
@@ -42,7 +47,7 @@ final class SignInSessions {
         random.nextBytes(bytes);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         long now = nanos.getAsLong();
-        sessions.put(hash(token), new Session(who, now, now));
+        sessions.put(hash(token), new Session(who, userCounts, now, now));
         return token;
     }
 
@@ -54,13 +59,20 @@ final class SignInSessions {
             return Optional.empty();
         }
         long now = nanos.getAsLong();
-        if (now - session.usedNanos() > IDLE_NANOS
+        if (!session.userCounts().getAsBoolean()
+                || now - session.usedNanos() > IDLE_NANOS
                 || now - session.beganNanos() > TimeUnit.SECONDS.toNanos(LONGEST_SECONDS)) {
             sessions.remove(key);
             return Optional.empty();
         }
-        sessions.put(key, new Session(session.who(), session.beganNanos(), now));
+        sessions.put(key, new Session(session.who(), session.userCounts(), session.beganNanos(), now));
         return Optional.of(session.who());
+    }
+
+    /** Tells whether the user of this session still counts, without renewing the session; always true if there is no such session. */
+    synchronized BooleanSupplier userCounts(String token) {
+        Session session = sessions.get(hash(token));
+        return session == null ? () -> true : session.userCounts();
     }
 
     synchronized void end(String token) {

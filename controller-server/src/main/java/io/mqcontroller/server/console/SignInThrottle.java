@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how often passwords can be tried. After a wrong one its host has to wait, twice as long each time. After any wrong
- * one all hosts together get one try a second, because a comparison costs CPU time that others need. One thread.
+ * Limits how often the console's password can be tried. After a wrong one its host has to wait, twice as long each time. All hosts
+ * that have failed share one try a second, because a comparison costs CPU time that others need. Other hosts never wait. Any thread.
  */
 final class SignInThrottle {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -31,18 +31,15 @@ final class SignInThrottle {
     private record Failed(long atNanos, long pauseNanos) {}
 
     /** For how long this host still has to wait, in whole seconds; 0: it may try. */
-    long waitSeconds(String host) {
+    synchronized long waitSeconds(String host) {
         long now = nanos.getAsLong();
         forgetOld(now);
-        long left = nextOfAllNanos - now;
         Failed last = failed.get(host);
-        if (last != null) {
-            left = Math.max(left, last.atNanos() + last.pauseNanos() - now);
-        }
+        long left = last == null ? 0 : Math.max(nextOfAllNanos - now, last.atNanos() + last.pauseNanos() - now);
         return left <= 0 ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toSeconds(left + FIRST_PAUSE_NANOS - 1));
     }
 
-    void wrong(String host) {
+    synchronized void wrong(String host) {
         long now = nanos.getAsLong();
         Failed before = failed.remove(host);
         long pause = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos(), LONGEST_PAUSE_NANOS);
@@ -53,7 +50,7 @@ final class SignInThrottle {
         nextOfAllNanos = now + FIRST_PAUSE_NANOS;
     }
 
-    void right(String host) {
+    synchronized void right(String host) {
         failed.remove(host);
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,9 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     private static final long REQUEST_TIMEOUT_MS = 10_000;
     private static final long IDLE_TIMEOUT_MS = 60_000;
     private static final int MAX_WAITING_REQUESTS = 16;
+    private static final int MAX_WAITING_BYTES = 16 << 10;
+    private static final int MAX_PARAMETERS = 32;
+    private static final int BYTES_PER_ENTRY = 128;
 
     private final HttpSite site;
     private final HttpDoor door;
@@ -71,16 +75,36 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         if (!message.decoderResult().isSuccess()) {
             write(context, false, Answer.text(400, "not an HTTP request\n"));
             context.close();
-        } else if (streaming || waiting.size() == MAX_WAITING_REQUESTS) {
+            return;
+        }
+        HttpCall.Request request = request(message, door.callers().apply(context.channel()));
+        boolean tooMuch = !waiting.isEmpty()
+                && bytesOf(request)
+                                + waiting.stream()
+                                        .mapToInt(HttpRequestHandler::bytesOf)
+                                        .sum()
+                        > MAX_WAITING_BYTES;
+        if (streaming || tooMuch || waiting.size() == MAX_WAITING_REQUESTS) {
             context.close();
         } else {
-            waiting.add(request(message, door.callers().apply(context.channel())));
+            waiting.add(request);
             answerNext(context);
         }
     }
 
+    /** The memory that a request takes, about. */
+    private static int bytesOf(HttpCall.Request request) {
+        return request.path().length()
+                + request.body().length()
+                + Stream.concat(request.headers().entrySet().stream(), request.parameters().entrySet().stream())
+                        .mapToInt(entry -> BYTES_PER_ENTRY
+                                + entry.getKey().length()
+                                + entry.getValue().length())
+                        .sum();
+    }
+
     private static HttpCall.Request request(FullHttpRequest message, Caller caller) {
-        QueryStringDecoder uri = new QueryStringDecoder(message.uri());
+        QueryStringDecoder uri = new QueryStringDecoder(message.uri(), StandardCharsets.UTF_8, true, MAX_PARAMETERS);
         Map<String, String> parameters = new TreeMap<>();
         uri.parameters().forEach((name, values) -> parameters.put(name, values.get(0)));
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

@@ -1,12 +1,14 @@
 package io.mqcontroller.server.http;
 
 import io.mqcontroller.raft.transport.EventLoops;
+import io.mqcontroller.server.port.ConnectionBudget;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
@@ -22,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * An HTTP server for pages, calls and event streams under fixed paths. All that a client can make it hold is bounded: the
- * request (4 KiB line, 8 KiB headers, a small body), the time for one (10 s), connections (256), waiting pages (64), events
- * that a client does not read (1 MiB).
+ * request (4 KiB line, 8 KiB in 100 headers, a small body), the time for one (10 s), connections (256), waiting pages (64), events
+ * that a client does not read (1 MiB), and all unread responses together ({@link ConnectionBudget}).
  */
 public final class HttpServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 256;
@@ -38,6 +40,7 @@ public final class HttpServer implements AutoCloseable {
     private final HttpDoor door;
     private final ExecutorService worker;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final ConnectionBudget budget = new ConnectionBudget();
     private final Channel listener;
 
     private HttpServer(String host, int port, EventLoops loops, HttpSite site, HttpDoor door) throws IOException {
@@ -109,6 +112,7 @@ public final class HttpServer implements AutoCloseable {
                             return;
                         }
                         connections.add(channel);
+                        budget.chargeUnsent(channel);
                         addHandlers(channel);
                     }
                 });
@@ -120,7 +124,12 @@ public final class HttpServer implements AutoCloseable {
         }
         channel.pipeline()
                 .addLast(new WriteTimeoutHandler(WRITE_TIMEOUT_SECONDS))
-                .addLast(new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_BODY_BYTES))
+                .addLast(new HttpServerCodec(new HttpDecoderConfig()
+                        .setMaxInitialLineLength(MAX_LINE_BYTES)
+                        .setMaxHeaderSize(MAX_HEADER_BYTES)
+                        .setMaxChunkSize(MAX_BODY_BYTES)
+                        .setHeadersFactory(CountedHeaders.FACTORY)
+                        .setTrailersFactory(CountedHeaders.FACTORY)))
                 .addLast(new HttpServerKeepAliveHandler())
                 .addLast(new HttpObjectAggregator(MAX_BODY_BYTES))
                 .addLast(new HttpRequestHandler(site, door, worker));

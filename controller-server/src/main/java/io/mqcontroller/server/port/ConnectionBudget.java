@@ -74,12 +74,12 @@ public final class ConnectionBudget {
         });
     }
 
-    /** Charges a connection for the responses that its client has not read yet. */
+    /** Charges a connection for the responses that its client has not read yet. However long they are, three of them fit. */
     public void chargeUnsent(Channel channel) {
         channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
             @Override
             public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
-                long bytes = sizeOf(message);
+                long bytes = Math.min(sizeOf(message), limitBytes / 4);
                 charge(channel, bytes);
                 ctx.write(message, promise.unvoid()).addListener(sent -> refund(channel, bytes));
             }

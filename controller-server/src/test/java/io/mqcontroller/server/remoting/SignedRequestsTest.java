@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Requests of brokers and of {@code mqadmin} where a right to them is demanded. */
@@ -27,6 +29,7 @@ class SignedRequestsTest {
     private static final int SUCCESS = 0;
     private static final int NO_PERMISSION = 16;
 
+    private final AtomicLong nowMs = new AtomicLong();
     private final TestConnection connection = new TestConnection(
             RemotingSettings.DEFAULT,
             new AccessControl(
@@ -46,7 +49,7 @@ class SignedRequestsTest {
                     new Enforcement(Demand.FORCE, false, 0),
                     channel -> List.of(),
                     AccessObserver.NONE,
-                    () -> 0));
+                    nowMs::get));
 
     private int codeOf(Answer request) {
         return connection
@@ -82,5 +85,20 @@ class SignedRequestsTest {
                 SUCCESS,
                 codeOf(RequestSignature.sign(Answer.of(RequestCode.GET_METADATA_INFO, ""), "alice", "of-alice")));
         assertTrue(connection.history.all().isEmpty());
+    }
+
+    @Test
+    void afterManyWrongSignaturesTheNextRequestWaitsAndIsThenServed() {
+        for (int i = 0; i < 11; i++) {
+            assertEquals(NO_PERMISSION, codeOf(RequestSignature.sign(heartbeat(), "inner", "guess " + i)));
+        }
+        Answer right = RequestSignature.sign(heartbeat(), "inner", "of-brokers");
+        connection.send(FrameWriter.write(Frames.UNTRACKED, HeaderType.JSON, right, 1, FrameWriter.REQUEST));
+        assertEquals(0, connection.service.calls.size());
+
+        nowMs.set(100);
+        connection.channel.advanceTimeBy(100, TimeUnit.MILLISECONDS);
+        connection.channel.runPendingTasks();
+        assertEquals(SUCCESS, connection.receive().code());
     }
 }

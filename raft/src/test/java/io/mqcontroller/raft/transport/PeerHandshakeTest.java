@@ -1,0 +1,304 @@
+package io.mqcontroller.raft.transport;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.mqcontroller.proto.frame.FrameDecoder;
+import io.mqcontroller.proto.raft.Hello;
+import io.mqcontroller.proto.raft.HelloRefusal;
+import io.mqcontroller.proto.raft.HelloReply;
+import io.mqcontroller.proto.raft.PeerFrame;
+import io.mqcontroller.raft.core.Bytes;
+import io.mqcontroller.raft.core.Message;
+import io.mqcontroller.raft.core.NodeId;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what a member with a secret stores and tells before a peer's proof. The peer is a socket that speaks as older members do. */
+class PeerHandshakeTest {
+    private static final NodeId N0 = new NodeId("n0");
+    private static final NodeId N1 = new NodeId("n1");
+    private static final String SECRET = "of-the-members";
+    private static final ByteString NONCE = ByteString.copyFromUtf8("nonce");
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private final EventLoops loops = EventLoops.start("handshake-test", 1);
+    private final Map<NodeId, Long> stores = new ConcurrentHashMap<>();
+    private final Queue<Integer> received = new ConcurrentLinkedQueue<>();
+    private final Queue<NodeId> welcomes = new ConcurrentLinkedQueue<>();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private ServerSocket addressOfN0;
+    private int port;
+
+    @BeforeEach
+    void startMember() throws IOException {
+        addressOfN0 = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        PeerSettings settings = new PeerSettings(
+                "c",
+                N1,
+                "",
+                new TreeMap<>(Map.of(N0, InetSocketAddress.createUnresolved("127.0.0.1", addressOfN0.getLocalPort()))),
+                20_000,
+                new Stores());
+        NettyTransport n1 = new NettyTransport(settings, loops, new PeerSecurity() {
+            @Override
+            public Optional<String> secret() {
+                return Optional.of(SECRET);
+            }
+
+            @Override
+            public boolean demandsProof() {
+                return true;
+            }
+        });
+        n1.start(new Receiver());
+        PeerListener listener = PeerListener.listen(InetSocketAddress.createUnresolved("127.0.0.1", 0), n1, loops);
+        port = listener.port();
+        opened.addAll(List.of(addressOfN0, listener, n1));
+    }
+
+    @AfterEach
+    void closeAll() throws Exception {
+        for (AutoCloseable one : opened) {
+            one.close();
+        }
+        loops.close();
+    }
+
+    @Test
+    void theDiallingMemberProvesItselfBeforeItIsToldAnything() throws IOException {
+        Wire peer = dial(hello("n0", 7).addCapabilities(PeerProof.DIALLER_FIRST));
+        PeerFrame first = peer.read();
+        assertTrue(first.hasChallenge());
+        assertEquals(Map.of(), stores);
+
+        PeerProof proof = proofOver(first.getChallenge().getChallenge());
+        peer.write(proof.answer(Optional.of(SECRET)));
+        assertTrue(proof.isRight(
+                PeerProof.By.ACCEPTING, SECRET, peer.read().getHelloReply().getProof()));
+        assertEquals(Map.of(N0, 7L), stores);
+    }
+
+    @Test
+    void aWrongProofGetsNothingButTheRejection() throws IOException {
+        Wire peer = dial(hello("n0", 7).addCapabilities(PeerProof.DIALLER_FIRST));
+        peer.write(proofOver(peer.read().getChallenge().getChallenge()).answer(Optional.of("guessed")));
+        assertOnlyRejected(peer);
+    }
+
+    @Test
+    void posingAsAnOlderVersionOfAnUpgradedOrUnknownMemberGetsNothingEither() throws IOException {
+        assertOnlyRejected(dial(hello("invented", 7)));
+        Wire peer = dial(hello("n0", 7));
+        answerAsN0(List.of(PeerProof.DIALLER_FIRST));
+        assertOnlyRejected(peer);
+    }
+
+    @Test
+    void anOlderMemberAndThisOneAuthenticateToEachOtherInBothDirections() throws IOException {
+        Wire peer = dial(hello("n0", 7));
+        answerAsN0(List.of());
+        HelloReply reply = peer.read().getHelloReply();
+        PeerProof proof = proofOver(reply.getChallenge());
+        assertEquals("", reply.getRefusal());
+        assertTrue(proof.isRight(PeerProof.By.ACCEPTING, SECRET, reply.getProof()));
+        assertEquals(Map.of(), stores, "before the proof");
+
+        // It sends on without waiting.
+        peer.write(proof.answer(Optional.of(SECRET)), application(1), application(1 << 20), application(2));
+        await().atMost(PATIENCE).until(() -> received.size() == 3);
+        assertEquals(List.of(1, 1 << 20, 2), List.copyOf(received));
+        assertEquals(Map.of(N0, 7L), stores);
+        assertEquals(N0, welcomes.peek());
+    }
+
+    @Test
+    void whileAnOlderMemberRunsAnImpostorStillStoresNothing() throws IOException {
+        stores.put(N0, 5L);
+        Wire impostor = dial(hello("n0", 7).setReplacesLost(true));
+        answerAsN0(List.of());
+        impostor.write(
+                proofOver(impostor.read().getHelloReply().getChallenge()).answer(Optional.of("guessed")),
+                application(1));
+        assertFalse(impostor.read().getHelloReply().getRefusal().isEmpty());
+        assertEquals(Map.of(N0, 5L), stores);
+        assertTrue(received.isEmpty());
+
+        assertEquals(
+                HelloRefusal.ANOTHER_STORE,
+                dial(hello("n0", 7)).read().getHelloReply().getRefusalKind(),
+                "a member that lost its disk");
+    }
+
+    @Test
+    void aLongFrameBeforeTheProofEndsTheConnection() throws IOException {
+        Wire peer = dial(hello("n0", 7).addCapabilities(PeerProof.DIALLER_FIRST));
+        peer.read();
+        peer.out.writeInt(FrameDecoder.MAX_FIRST_PAYLOAD_BYTES + 1);
+        peer.out.writeInt(0);
+        peer.out.flush();
+        assertThrows(EOFException.class, peer::read);
+    }
+
+    private void assertOnlyRejected(Wire peer) throws IOException {
+        HelloReply reply = peer.read().getHelloReply();
+        assertTrue(reply.getRefusal().startsWith("authentication failed"), reply.toString());
+        assertEquals(
+                HelloReply.getDefaultInstance(),
+                reply.toBuilder().clearRefusal().clearProtocolVersion().build());
+        assertEquals(Map.of(), stores);
+    }
+
+    /** Accepts this member's own connection to n0, in the older order. */
+    private void answerAsN0(List<String> capabilities) throws IOException {
+        addressOfN0.setSoTimeout((int) PATIENCE.toMillis());
+        Wire accepted = new Wire(addressOfN0.accept());
+        PeerProof proof =
+                new PeerProof("c", "n1", "n0", accepted.read().getHello().getNonce(), NONCE);
+        accepted.write(PeerFrame.newBuilder()
+                .setHelloReply(HelloReply.newBuilder()
+                        .setProtocolVersion(1)
+                        .addAllCapabilities(capabilities)
+                        .setChallenge(NONCE)
+                        .setProof(proof.make(PeerProof.By.ACCEPTING, SECRET)))
+                .build());
+        assertTrue(proof.isRight(
+                PeerProof.By.DIALLING, SECRET, accepted.read().getProof().getProof()));
+    }
+
+    private static PeerProof proofOver(ByteString challenge) {
+        return new PeerProof("c", "n0", "n1", NONCE, challenge);
+    }
+
+    private static PeerFrame application(int bytes) {
+        return PeerFrame.newBuilder()
+                .setApplication(ByteString.copyFrom(new byte[bytes]))
+                .build();
+    }
+
+    private static Hello.Builder hello(String id, long store) {
+        return Hello.newBuilder()
+                .setProtocolVersion(1)
+                .setCluster("c")
+                .setNodeId(id)
+                .setWantedNodeId("n1")
+                .setStoreNumber(store)
+                .setNonce(NONCE);
+    }
+
+    private Wire dial(Hello.Builder hello) throws IOException {
+        Wire wire = new Wire(new Socket(InetAddress.getLoopbackAddress(), port));
+        wire.write(PeerFrame.newBuilder().setHello(hello).build());
+        return wire;
+    }
+
+    private final class Wire {
+        private final DataInputStream in;
+        private final DataOutputStream out;
+        private boolean prefaced;
+
+        Wire(Socket socket) throws IOException {
+            opened.add(socket);
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+            in = new DataInputStream(socket.getInputStream());
+            out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+            out.writeInt(FrameDecoder.PEER_PREFACE);
+        }
+
+        void write(PeerFrame... frames) throws IOException {
+            for (PeerFrame frame : frames) {
+                CRC32C checksum = new CRC32C();
+                checksum.update(frame.toByteArray());
+                out.writeInt(frame.getSerializedSize());
+                out.writeInt((int) checksum.getValue());
+                frame.writeTo(out);
+            }
+            out.flush();
+        }
+
+        PeerFrame read() throws IOException {
+            if (!prefaced) {
+                prefaced = true;
+                assertEquals(FrameDecoder.PEER_PREFACE, in.readInt());
+            }
+            int length = in.readInt();
+            in.readInt();
+            return PeerFrame.parseFrom(in.readNBytes(length));
+        }
+    }
+
+    private final class Stores implements PeerStores {
+        @Override
+        public long ownNumber() {
+            return 1;
+        }
+
+        @Override
+        public boolean ownReplacesLost() {
+            return false;
+        }
+
+        @Override
+        public long ownIncarnation() {
+            return 42;
+        }
+
+        @Override
+        public boolean isStoreOf(NodeId peer, long number, boolean replaces) {
+            boolean passes = mayBeStoreOf(peer, number, replaces);
+            if (passes) {
+                stores.put(peer, number);
+            }
+            return passes;
+        }
+
+        @Override
+        public boolean mayBeStoreOf(NodeId peer, long number, boolean replaces) {
+            return replaces || stores.getOrDefault(peer, number) == number;
+        }
+    }
+
+    private final class Receiver implements Transport.Receiver {
+        @Override
+        public void onMessage(NodeId from, Message message) {
+            received.add(-1);
+        }
+
+        @Override
+        public void onApplicationMessage(NodeId from, Bytes payload) {
+            received.add(payload.size());
+        }
+
+        @Override
+        public void onWelcome(NodeId peer) {
+            welcomes.add(peer);
+        }
+
+        @Override
+        public void onRefused(NodeId peer, Refusal refusal) {}
+    }
+}

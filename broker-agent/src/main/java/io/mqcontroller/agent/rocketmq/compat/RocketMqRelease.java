@@ -23,8 +23,6 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         QUEUE_GROWS_BY_FAILED_ENTRY(Span.BEFORE, 5, 4, 0),
         /** The thread that saves the metrics of transactions polls the wall clock. */
         BUSY_TRANSACTION_METRICS(Span.BEFORE, 5, 5, 1),
-        /** Authorization rejects a request whose code has no resource. */
-        REJECTS_REQUESTS_WITHOUT_RESOURCE(Span.FROM, 5, 5, 1),
         DELETES_TOPIC_LISTS(Span.FROM, 5, 5, 1),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),

@@ -13,9 +13,9 @@ class RocketMqReleaseTest {
     void aTraitBeginsOrEndsExactlyAtItsRelease() {
         assertTrue(new RocketMqRelease(5, 3, 3).has(Trait.EPOCH_FIXED_PER_CONNECTION));
         assertFalse(new RocketMqRelease(5, 3, 4).has(Trait.EPOCH_FIXED_PER_CONNECTION));
-        assertFalse(new RocketMqRelease(5, 5, 0).has(Trait.REJECTS_REQUESTS_WITHOUT_RESOURCE));
-        assertTrue(new RocketMqRelease(5, 5, 1).has(Trait.REJECTS_REQUESTS_WITHOUT_RESOURCE));
-        assertTrue(new RocketMqRelease(6, 0, 0).has(Trait.REJECTS_REQUESTS_WITHOUT_RESOURCE));
+        assertFalse(new RocketMqRelease(5, 3, 1).has(Trait.RECALLS_MESSAGES));
+        assertTrue(new RocketMqRelease(5, 3, 2).has(Trait.RECALLS_MESSAGES));
+        assertTrue(new RocketMqRelease(6, 0, 0).has(Trait.RECALLS_MESSAGES));
     }
 
     @Test

@@ -383,6 +383,7 @@ public final class ConfigLoader {
                 values.get(Settings.MASTER_LEASE),
                 values.get(Settings.PREFERRED_MASTER_HOLD),
                 values.get(Settings.FIRST_ELECTION_WAIT) * 1_000,
+                values.get(Settings.RESTART_ELECTION_WAIT) * 1_000,
                 AccessSettings.of(values),
                 LogFormat.valueOf(values.get(Settings.LOG_FORMAT).toUpperCase(Locale.ROOT)));
     }

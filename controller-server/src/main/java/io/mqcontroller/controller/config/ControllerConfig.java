@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param masterLeaseMs for how long a master with an agent may take writes without hearing from the leader again
  * @param preferredMasterHoldMs a better replica takes over when it could for so long; 0: never
  * @param firstElectionWaitMs while only one replica holds data, and that is from before controller mode
+ * @param restartElectionWaitMs while all members that are back may have lost the end of their logs
  * @param access who may do what
  * @param store folder of everything durable
  */
@@ -43,6 +44,7 @@ public record ControllerConfig(
         long masterLeaseMs,
         long preferredMasterHoldMs,
         long firstElectionWaitMs,
+        long restartElectionWaitMs,
         AccessSettings access,
         LogFormat logFormat) {
     public ControllerConfig {

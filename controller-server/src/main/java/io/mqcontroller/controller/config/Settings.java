@@ -176,6 +176,13 @@ final class Settings {
                     + " controller mode: another one, which may have more of them, is probably still to be started. With"
                     + " two of them the one with the longest log is elected 6 s later. mqctl group elect decides earlier."
                     + " Groups without such messages don't wait.");
+    static final Setting<Long> RESTART_ELECTION_WAIT = fixed(
+            "restartElectionWaitSeconds",
+            ValueType.number(0, 86_400, "s"),
+            "20",
+            "When the members of a SyncStateSet that are back may all have lost messages that they had not flushed,"
+                    + " the election waits this long for the other members. Then the longest log wins. mqctl group elect"
+                    + " decides earlier.");
     static final Setting<List<String>> ONE_REPLICA = changeable(
             "groupsWithOneReplica",
             ValueType.words(),
@@ -218,6 +225,7 @@ final class Settings {
             MASTER_LEASE,
             PREFERRED_MASTER_HOLD,
             FIRST_ELECTION_WAIT,
+            RESTART_ELECTION_WAIT,
             ONE_REPLICA,
             BLACK_LIST,
             LOG_FORMAT);
@@ -239,7 +247,8 @@ final class Settings {
             LOSS_GRACE,
             MASTER_LEASE,
             PREFERRED_MASTER_HOLD,
-            FIRST_ELECTION_WAIT);
+            FIRST_ELECTION_WAIT,
+            RESTART_ELECTION_WAIT);
 
     private static final Map<String, Setting<?>> BY_NAME = byName();
 

@@ -61,7 +61,9 @@ final class SettingsOf {
 
     static ControllerSettings loop(ControllerConfig config) {
         ControllerSettings sound = ControllerSettings.DEFAULT;
-        return sound.withLiveness(sound.liveness().withConnectionLossGraceMs(config.brokerConnectionLossGraceMs()))
+        return sound.withLiveness(sound.liveness()
+                        .withConnectionLossGraceMs(config.brokerConnectionLossGraceMs())
+                        .withRestartWaitMs(config.restartElectionWaitMs()))
                 .withLease(new LeaseSettings(config.masterLeaseMs()))
                 .withPreferredMasterHoldMs(config.preferredMasterHoldMs())
                 .withFirstElectionWaitForOldLogMs(config.firstElectionWaitMs());

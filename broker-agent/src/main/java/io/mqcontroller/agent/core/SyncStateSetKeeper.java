@@ -177,8 +177,8 @@ final class SyncStateSetKeeper implements AgentTask {
                     Kind.SYNC_STATE_SET,
                     "replica " + slave.brokerId() + " has a log up to " + slave.ackOffset() + ", this master's ends at "
                             + maxOffset
-                            + ": its data is another one, and it stays out of the SyncStateSet. Empty its store"
-                            + " but for its identity and config, or start it with the agent");
+                            + ": its data is another one, and it stays out of the SyncStateSet. Start it with"
+                            + " the agent, or see the runbook rebuild-replica");
         }
     }
 

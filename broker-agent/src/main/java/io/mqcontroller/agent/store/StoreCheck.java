@@ -86,8 +86,8 @@ public final class StoreCheck {
         if (!hasLog) {
             refuse(
                     dledger.get(),
-                    cause + "let consumers read it to its end in DLedger mode, then empty " + store.root()
-                            + " but for config/topics.json and config/subscriptionGroup.json");
+                    cause + "let consumers read it to its end in DLedger mode, then move " + store.root()
+                            + " aside, and copy only config/topics.json and config/subscriptionGroup.json into a new store");
         } else if (!Files.exists(store.identity())) {
             // Either of the two logs may be the newer one; once in controller mode it is clear.
             refuse(dledger.get(), cause + "move it away if its messages are no longer needed");
@@ -111,7 +111,7 @@ public final class StoreCheck {
     private String noWholeFile(Path file) {
         return "is " + length(file) + " bytes long and no whole file of the commit log, where each has "
                 + store.commitLogFileBytes() + " (mappedFileSizeCommitLog); move it away if it does not belong there,"
-                + " else take it from a backup, or empty the store, so that the broker copies the log from another replica";
+                + " else take it from a backup, or, if another replica is master, rebuild this one (runbook rebuild-replica)";
     }
 
     private void consumeQueues() {
@@ -153,8 +153,7 @@ public final class StoreCheck {
                 store.epochs(),
                 SmallFile.EPOCHS,
                 hasMessages(),
-                "if another replica is in sync, empty this store but for " + store.identity()
-                        + ", and the broker copies all from there; else move the file away");
+                "if another replica is master, rebuild this one (runbook rebuild-replica); else move the file away");
     }
 
     private void table(String name, boolean needed) {

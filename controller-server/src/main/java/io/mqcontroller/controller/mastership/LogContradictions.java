@@ -20,8 +20,7 @@ import java.util.function.BooleanSupplier;
 /** Finds contradictions between the log that a replica reports and its master's, which keep it out of the SyncStateSet. */
 public final class LogContradictions {
     /** Instructions by which a replica without an agent copies its whole log anew. */
-    private static final String START_AFRESH =
-            "stop it, empty its store but for brokerIdentity and config, and start it: it copies everything from the master";
+    private static final String START_AFRESH = "rebuild it and keep its old store, see the runbook rebuild-replica";
 
     private final DecisionLog log;
     private final ReplicaLiveness liveness;

@@ -67,8 +67,8 @@ public final class UpgradeCheck {
             findings.add(Finding.stop(
                     name,
                     "it has a store of DLedger mode, which controller mode can't read: its messages would be missing",
-                    "forbid writes, wait until all is consumed, and empty the store but for config/topics.json and"
-                            + " config/subscriptionGroup.json"));
+                    "forbid writes, wait until all is consumed, move the store aside, and copy only config/topics.json and"
+                            + " config/subscriptionGroup.json into a new one"));
             return;
         }
         findings.add(Finding.ok(
@@ -130,10 +130,11 @@ public final class UpgradeCheck {
         if (one.commitLog().isPresent()
                 && other.commitLog().isPresent()
                 && !one.commitLog().get().isLike(other.commitLog().get(), shorter.logEnd(), COMPARED_BYTES)) {
-            findings.add(Finding.stop(
-                    both,
-                    "their logs differ before " + shorter.logEnd() + ", up to which both go",
-                    "decide whose messages count, and start the other one with an empty store"));
+            findings.add(
+                    Finding.stop(
+                            both,
+                            "their logs differ before " + shorter.logEnd() + ", up to which both go",
+                            "decide whose messages count, move the store of the other broker aside, and start it on a new one"));
             first = Optional.of(longer.isSlave() ? shorter : longer);
             return;
         }

@@ -166,7 +166,7 @@ final class DamageTracker {
                 parted.isEmpty()
                         ? describe(damaged)
                         : describe(parted) + ": other messages than those of the master " + role.masterId()
-                                + "; stop this broker, empty its store but for brokerIdentity, and start it");
+                                + "; rebuild this replica and keep its old store, see the runbook rebuild-replica");
         leaveSet(role);
         long repaired = copyAgain(damaged, role, master);
         repairedBytes += repaired;

@@ -120,8 +120,7 @@ public final class LogAlignment {
         if (keep == 0 && end > 0 && !proven && isFromBefore(myEpochs, theirs.starts())) {
             throw new ImpossibleException(
                     "it has messages from before there were controllers, and its master was started without any."
-                            + " To keep them, stop the master and elect this replica; to drop them, stop it, empty its store but for"
-                            + " brokerIdentity and config, and start it");
+                            + " To keep them, stop the master and elect this replica; to go on without them, see the runbook rebuild-replica");
         }
         List<Start> epochs =
                 theirs.starts().stream().filter(start -> start.offset() < keep).toList();

@@ -224,6 +224,30 @@ groups:
           summary: The log of replica {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} was damaged
           description: mqctl group describe {{ $labels.broker_name }} tells whether it is repaired. Look at its disk.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/LogDamaged.md'
+      - alert: MasterNotConfirmed
+        expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason="MASTER_NOT_CONFIRMED"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The master of {{ $labels.cluster }}/{{ $labels.broker_name }} does not report that it accepts writes
+          description: mqctl group describe {{ $labels.broker_name }} shows the role that each replica reports.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/MasterNotConfirmed.md'
+      - alert: BrokerIdentityConflict
+        expr: max by (cluster, broker_name, broker_id) (mqcontroller_replica_problem{reason="IDENTITY_CONFLICT"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Two brokers run as replica {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }}
+          description: mqctl group describe {{ $labels.broker_name }} names the rejected one. Keep both stores.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerIdentityConflict.md'
+      - alert: SlaveUnfit
+        expr: max by (cluster, broker_name, broker_id) (mqcontroller_replica_problem{reason="UNFIT"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Replica {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} is in sync, but unfit to take over
+          description: mqctl group describe {{ $labels.broker_name }} shows the cause.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SlaveUnfit.md'
       - alert: ReplicaDead
         expr: max(mqcontroller_replicas) - max(mqcontroller_replicas_alive) > 0
         for: 5m

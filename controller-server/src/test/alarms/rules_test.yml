@@ -632,6 +632,72 @@ tests:
       - eval_time: 15m
         alertname: LogDamaged
         exp_alerts: []
+  - name: MasterNotConfirmed fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="MASTER_NOT_CONFIRMED"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MasterNotConfirmed
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "The master of C/broker-a does not report that it accepts writes"
+              description: "mqctl group describe broker-a shows the role that each replica reports."
+              runbook_url: "docs/runbooks/MasterNotConfirmed.md"
+  - name: MasterNotConfirmed ignores a short episode, and other problems
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="MASTER_NOT_CONFIRMED"}', values: '1 stale'}
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="NO_MASTER"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MasterNotConfirmed
+        exp_alerts: []
+  - name: BrokerIdentityConflict fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_replica_problem{instance="n0",cluster="C",broker_name="broker-a",broker_id="2",reason="IDENTITY_CONFLICT"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: BrokerIdentityConflict
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: C, broker_name: broker-a, broker_id: "2"}
+            exp_annotations:
+              summary: "Two brokers run as replica 2 of C/broker-a"
+              description: "mqctl group describe broker-a names the rejected one. Keep both stores."
+              runbook_url: "docs/runbooks/BrokerIdentityConflict.md"
+  - name: BrokerIdentityConflict ignores a short episode, and other problems
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_replica_problem{instance="n0",cluster="C",broker_name="broker-a",broker_id="2",reason="IDENTITY_CONFLICT"}', values: '1 stale'}
+      - {series: 'mqcontroller_replica_problem{instance="n0",cluster="C",broker_name="broker-a",broker_id="2",reason="UNFIT"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: BrokerIdentityConflict
+        exp_alerts: []
+  - name: SlaveUnfit fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_replica_problem{instance="n0",cluster="C",broker_name="broker-a",broker_id="2",reason="UNFIT"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SlaveUnfit
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: C, broker_name: broker-a, broker_id: "2"}
+            exp_annotations:
+              summary: "Replica 2 of C/broker-a is in sync, but unfit to take over"
+              description: "mqctl group describe broker-a shows the cause."
+              runbook_url: "docs/runbooks/SlaveUnfit.md"
+  - name: SlaveUnfit ignores a short episode, and other problems
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_replica_problem{instance="n0",cluster="C",broker_name="broker-a",broker_id="2",reason="UNFIT"}', values: '1 stale'}
+      - {series: 'mqcontroller_replica_problem{instance="n0",cluster="C",broker_name="broker-a",broker_id="2",reason="IDENTITY_CONFLICT"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SlaveUnfit
+        exp_alerts: []
   - name: ReplicaDead rings
     interval: 1m
     input_series:

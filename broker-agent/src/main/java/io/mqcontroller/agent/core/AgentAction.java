@@ -37,6 +37,8 @@ public sealed interface AgentAction {
 
         void becomeSlave(BecomeSlave action);
 
+        void leaveGroup(LeaveGroup action);
+
         void followHaAddress(FollowHaAddress action);
 
         void useSyncStateSet(UseSyncStateSet action);
@@ -88,7 +90,7 @@ public sealed interface AgentAction {
 
     /**
      * Write the identity file, synced: with a check code the temporary one, without the final one (and then the
-     * temporary one goes). Answered by {@link AgentEvent.IdentityStored} or {@link AgentEvent.IdentityNotStored}.
+     * temporary one goes), and with it whether it is rejected. Answered by {@link AgentEvent.IdentityStored} or {@link AgentEvent.IdentityNotStored}.
      */
     record StoreIdentity(Identity identity) implements AgentAction {
         @Override
@@ -258,6 +260,14 @@ public sealed interface AgentAction {
         @Override
         public void executeWith(Executor executor) {
             executor.stopped(this);
+        }
+    }
+
+    /** End the broker's role, after any switch that is under way. It gets no other role in this process. Not answered. */
+    record LeaveGroup() implements AgentAction {
+        @Override
+        public void executeWith(Executor executor) {
+            executor.leaveGroup(this);
         }
     }
 

@@ -239,6 +239,10 @@ public final class AgentCore {
         if (!shared.isRegistered() || !SafetyRules.follows(told, shared.view, shared.knownMasterEpoch)) {
             return;
         }
+        if (isAboutAnother(told)) {
+            roles.learn(told.masterEpoch(), "a controller");
+            return;
+        }
         boolean newSet =
                 told.syncStateSet().epoch() != shared.view.syncStateSet().epoch();
         shared.view = told;
@@ -249,6 +253,10 @@ public final class AgentCore {
             // member.
             heartbeats.soon();
         }
+    }
+
+    private boolean isAboutAnother(GroupView told) {
+        return SafetyRules.isAboutAnother(told, shared.brokerId, shared.settings.address());
     }
 
     private void onAnswered(AgentEvent.Answered answered) {
@@ -267,10 +275,7 @@ public final class AgentCore {
         if (answer instanceof ControllerAnswer.NotDone notDone) {
             onNotDone(sent, notDone);
         } else if (answer instanceof ControllerAnswer.Heartbeat heartbeat) {
-            onView(heartbeat.group());
-            heartbeats.onAnswer(sent, (ControllerRequest.Heartbeat) sent.content(), heartbeat);
-            shutdown.onAnswered(sent.number());
-            onOrder((ControllerRequest.Heartbeat) sent.content(), heartbeat);
+            onHeartbeatAnswered(sent, heartbeat);
         } else if (answer instanceof ControllerAnswer.Group group) {
             onGroup(sent, group.group());
         } else if (answer instanceof ControllerAnswer.BrokerIdOffered offered) {
@@ -284,6 +289,18 @@ public final class AgentCore {
         }
     }
 
+    private void onHeartbeatAnswered(Requests.Sent sent, ControllerAnswer.Heartbeat answer) {
+        onView(answer.group());
+        if (isAboutAnother(answer.group())) {
+            // An older leader accepts a heartbeat from any address while the recorded broker is silent.
+            registration.registerAgain();
+            return;
+        }
+        heartbeats.onAnswer(sent, (ControllerRequest.Heartbeat) sent.content(), answer);
+        shutdown.onAnswered(sent.number());
+        onOrder((ControllerRequest.Heartbeat) sent.content(), answer);
+    }
+
     /** Takes an order to hand over, if this replica is still the master that sent the heartbeat. */
     private void onOrder(ControllerRequest.Heartbeat sent, ControllerAnswer.Heartbeat answer) {
         if (shared.isMaster() && sent.roleEpoch() == shared.roleEpoch) {
@@ -292,10 +309,13 @@ public final class AgentCore {
     }
 
     private void onGroup(Requests.Sent sent, GroupView view) {
-        if (sent.content() instanceof ControllerRequest.Register && registration.onRegistered(view)) {
+        if (sent.content() instanceof ControllerRequest.Register && shared.state != AgentState.REJECTED) {
+            boolean first = registration.onRegistered(view);
             roles.start(registration.epochOfLastLife(), view.masterEpoch());
             onView(view);
-            periodicRequests.onRegistered();
+            if (first) {
+                periodicRequests.onRegistered();
+            }
             heartbeats.soon();
             return;
         }
@@ -318,6 +338,11 @@ public final class AgentCore {
         }
         switch (answer.reason()) {
             case UNKNOWN_GROUP, UNKNOWN_REPLICA -> registration.registerAgain();
+            case BROKER_ID_TAKEN -> {
+                if (request instanceof ControllerRequest.Heartbeat) {
+                    registration.onIdTaken(answer.message());
+                }
+            }
             case NOT_THE_MASTER, STALE_MASTER_EPOCH, STALE_SYNC_STATE_SET_EPOCH -> periodicRequests.askForGroupSoon();
             default -> {
                 // Requests that failed for other reasons are repeated in their own time.

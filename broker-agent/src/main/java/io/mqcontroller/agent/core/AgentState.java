@@ -13,6 +13,7 @@ package io.mqcontroller.agent.core;
  * <tr><td>MASTER</td><td>a newer masterEpoch, or it gives its role back</td><td>FENCED</td></tr>
  * <tr><td>SLAVE</td><td>it is elected, until the switch has succeeded</td><td>FENCED</td></tr>
  * <tr><td>DISCOVERING, IDENTIFIED</td><td>the identity is another group's</td><td>REFUSED</td></tr>
+ * <tr><td>any with a brokerId</td><td>another broker runs under its id</td><td>REJECTED</td></tr>
  * <tr><td>any</td><td>it was asked to stop and has given back what it held</td><td>STOPPED</td></tr>
  * </table>
  */
@@ -29,5 +30,7 @@ public enum AgentState {
     FENCED,
     /** Never registers: its identity is wrong. An operator has to put that right. */
     REFUSED,
+    /** Another broker runs under its id. It takes no role until an operator decides, not after a restart either. */
+    REJECTED,
     STOPPED
 }

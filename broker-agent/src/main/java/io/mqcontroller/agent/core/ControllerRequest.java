@@ -15,8 +15,12 @@ public sealed interface ControllerRequest {
     /** Answered by {@link ControllerAnswer.BrokerIdTaken}. */
     record ApplyBrokerId(long brokerId, String checkCode) implements ControllerRequest {}
 
-    /** Answered by {@link ControllerAnswer.Group}. */
-    record Register(long brokerId, String address, String haAddress) implements ControllerRequest {}
+    /**
+     * Answered by {@link ControllerAnswer.Group}.
+     *
+     * @param rejected the broker was rejected as a copy, and only shows that it still runs; the request is always refused
+     */
+    record Register(long brokerId, String address, String haAddress, boolean rejected) implements ControllerRequest {}
 
     /**
      * Answered by {@link ControllerAnswer.Heartbeat}.
@@ -26,6 +30,8 @@ public sealed interface ControllerRequest {
      *     declines elections after a failed promotion
      * @param registeredMs since the first registration of this process was answered
      * @param masterGone of a slave: its master's port is closed
+     * @param known the newest view that the agent follows
+     * @param writesBlocked of a master: its broker is fenced
      */
     record Heartbeat(
             long brokerId,
@@ -47,6 +53,8 @@ public sealed interface ControllerRequest {
             HandOverReport handOver,
             long registeredMs,
             boolean masterGone,
+            GroupView known,
+            boolean writesBlocked,
             PromotionReport promotion)
             implements ControllerRequest {}
 

@@ -26,6 +26,7 @@ final class Heartbeats implements AgentTask {
     private long dueMs = SharedState.NEVER;
     private long lastStrong;
     private long firstResigned = Long.MAX_VALUE;
+    private boolean blockedSaid;
     private String unfitSaid = "";
     private PromotionReport promotionSaid = PromotionReport.NONE;
 
@@ -94,6 +95,11 @@ final class Heartbeats implements AgentTask {
             promotionSaid = promotion();
             soon();
         }
+        // Only the end of a block is urgent: until the leader knows of it, it shows the group as not writable.
+        if (blockedSaid && !permit.blocksMaster()) {
+            soon();
+        }
+        blockedSaid = permit.blocksMaster();
         if (!roles.unfit().equals(unfitSaid)) {
             unfitSaid = roles.unfit();
             shared.actions.note(
@@ -152,6 +158,8 @@ final class Heartbeats implements AgentTask {
                 handOver(resigns),
                 shared.nowMs - shared.registeredAtMs,
                 shared.isMasterGone(),
+                shared.view,
+                permit.blocksMaster(),
                 promotion());
         Requests.Sent sent = search.isWithLeader() ? requests.ask(heartbeat) : requests.askSilentLeader(heartbeat);
         if (report.wantedAckRule() == AckRule.ALL_IN_SYNC) {

@@ -6,9 +6,13 @@ import java.util.Optional;
  * Registers the replica with the controllers: an id is asked for, stored on disk with a check code, applied for, stored
  * as the broker's own, and registered. Each step may be repeated after a crash or a lost answer: the check code tells a
  * retry from a stranger.
+ *
+ * <p>A broker that the controllers reject because another one has its id stores that with its identity. Otherwise it would take the
+ * id as soon as the other broker pauses.
  */
 final class Registration implements AgentTask {
     private static final long RETRY_MS = 1_000;
+    private static final long REJECTED_RETRY_MS = 5_000;
 
     private final SharedState shared;
     private final LeaderSearch search;
@@ -40,7 +44,7 @@ final class Registration implements AgentTask {
         if (!found.cluster().equals(settings.cluster()) || !found.brokerName().equals(settings.brokerName())) {
             shared.complain("the identity file is of " + found + ", and this broker is configured as "
                     + settings.cluster() + "#" + settings.brokerName()
-                    + ": correct the configuration, or give the broker an empty store");
+                    + ": correct the configuration, or start the broker on a new store directory and keep this one");
             shared.become(AgentState.REFUSED, "identity of another group");
         } else if (found.isFinal()) {
             own(found);
@@ -49,10 +53,34 @@ final class Registration implements AgentTask {
 
     private void own(Identity identity) {
         shared.brokerId = identity.brokerId();
-        shared.become(AgentState.IDENTIFIED, "brokerId " + identity.brokerId());
+        if (identity.rejected()) {
+            enterRejected("the controllers have rejected this store before");
+        } else {
+            shared.become(AgentState.IDENTIFIED, "brokerId " + identity.brokerId());
+        }
     }
 
-    /** Registers again, because the controllers do not know the replica any more. */
+    /** Leaves the group, because another broker has this id. */
+    void onIdTaken(String why) {
+        if (shared.state == AgentState.REJECTED) {
+            return;
+        }
+        if (shared.isRegistered()) {
+            shared.actions.add(new AgentAction.LeaveGroup());
+        }
+        enterRejected(why);
+        dueMs = shared.nowMs;
+        store(stored.orElseThrow().asRejected());
+    }
+
+    private void enterRejected(String why) {
+        shared.roleEpoch = SharedState.NO_EPOCH;
+        shared.become(AgentState.REJECTED, "another broker has brokerId " + shared.brokerId);
+        shared.complain("this broker takes no role until an operator decides, see the runbook BrokerIdentityConflict"
+                + " (BROKER_ID_TAKEN): " + why);
+    }
+
+    /** Registers again, because the controllers do not know the replica at its address. */
     void registerAgain() {
         if (!again) {
             again = true;
@@ -85,9 +113,14 @@ final class Registration implements AgentTask {
         if (shared.nowMs < dueMs()) {
             return;
         }
+        boolean rejected = shared.state == AgentState.REJECTED;
+        if (rejected && !stored.orElseThrow().rejected()) {
+            store(stored.get().asRejected());
+        }
         if (shared.brokerId != 0) {
             AgentSettings settings = shared.settings;
-            requests.ask(new ControllerRequest.Register(shared.brokerId, settings.address(), settings.haAddress()));
+            requests.ask(new ControllerRequest.Register(
+                    shared.brokerId, settings.address(), settings.haAddress(), rejected));
         } else if (stored.isPresent()) {
             Identity applied = stored.get();
             requests.ask(new ControllerRequest.ApplyBrokerId(
@@ -109,13 +142,16 @@ final class Registration implements AgentTask {
         }
     }
 
-    /** True: the replica is registered now, as {@code view} shows. */
+    /** Takes in the answer to a registration. Returns whether it is the first of this process. */
     boolean onRegistered(GroupView view) {
+        if (view.master() == shared.brokerId && view.masterEpoch() != shared.roleEpoch) {
+            // Also at a later registration: another process with this id may have had that role.
+            epochOfLastLife = Math.max(epochOfLastLife, view.masterEpoch());
+        }
         if (shared.isRegistered()) {
             again = false;
             return false;
         }
-        epochOfLastLife = view.master() == shared.brokerId ? view.masterEpoch() : SharedState.NO_EPOCH;
         shared.registeredAtMs = shared.nowMs;
         shared.complain("");
         shared.become(AgentState.REGISTERED, view.toString());
@@ -124,8 +160,12 @@ final class Registration implements AgentTask {
 
     void onRefused(ControllerRequest request, ControllerAnswer.NotDone answer) {
         dueMs = shared.nowMs + RETRY_MS;
-        if (request instanceof ControllerRequest.ApplyBrokerId
-                && answer.reason() == ControllerAnswer.Reason.BROKER_ID_TAKEN) {
+        boolean taken = answer.reason() == ControllerAnswer.Reason.BROKER_ID_TAKEN;
+        if (shared.state == AgentState.REJECTED) {
+            dueMs = shared.nowMs + REJECTED_RETRY_MS;
+        } else if (taken && request instanceof ControllerRequest.Register) {
+            onIdTaken(answer.message());
+        } else if (taken) {
             // Another replica was faster: ask for another id.
             stored = Optional.empty();
             dueMs = shared.nowMs;
@@ -151,7 +191,7 @@ final class Registration implements AgentTask {
         stored = storing;
         storing = Optional.empty();
         dueMs = shared.nowMs;
-        if (stored.get().isFinal()) {
+        if (stored.get().isFinal() && shared.brokerId == 0) {
             own(stored.get());
         }
     }

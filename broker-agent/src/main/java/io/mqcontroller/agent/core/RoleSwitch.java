@@ -35,7 +35,7 @@ final class RoleSwitch implements AgentTask {
     }
 
     /**
-     * Begins after registration.
+     * Takes in a registration.
      *
      * @param lastLife a role as master up to this epoch belongs to an earlier life of the process
      * @param registeredEpoch the group's masterEpoch at registration
@@ -185,6 +185,7 @@ final class RoleSwitch implements AgentTask {
         // After a resignation the leader relies on this replica accepting no write under that epoch.
         boolean counts = attempt.masterEpoch == shared.knownMasterEpoch
                 && attempt.masterEpoch != shared.resignedEpoch
+                && shared.isRegistered()
                 && !shared.stopping;
         history.onSucceeded(attempt.toMaster && counts);
         boolean isNews = counts && shared.roleEpoch != attempt.masterEpoch;

@@ -44,7 +44,16 @@ final class SafetyRules {
 
     /** Whether a view that was told is followed. */
     static boolean follows(GroupView told, GroupView known, int knownMasterEpoch) {
-        return told.masterEpoch() >= knownMasterEpoch && !known.isNewerThan(told);
+        // Only controllers whose store was rolled back give an epoch to a second master.
+        boolean reusesEpoch = told.masterEpoch() == known.masterEpoch() && told.master() != known.master();
+        return told.masterEpoch() >= knownMasterEpoch && !known.isNewerThan(told) && !reusesEpoch;
+    }
+
+    /** Whether a view gives this replica's id to a broker at another address. */
+    static boolean isAboutAnother(GroupView told, long self, String address) {
+        return told.replica(self)
+                .filter(replica -> !replica.address().equals(address))
+                .isPresent();
     }
 
     /**

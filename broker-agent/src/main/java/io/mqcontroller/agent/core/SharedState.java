@@ -74,7 +74,7 @@ final class SharedState {
     boolean isRegistered() {
         return switch (state) {
             case REGISTERED, MASTER, SLAVE, FENCED -> true;
-            case DISCOVERING, IDENTIFIED, REFUSED, STOPPED -> false;
+            case DISCOVERING, IDENTIFIED, REFUSED, REJECTED, STOPPED -> false;
         };
     }
 

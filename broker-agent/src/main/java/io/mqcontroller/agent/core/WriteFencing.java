@@ -42,6 +42,11 @@ final class WriteFencing implements AgentTask {
         return allowedUntilMs;
     }
 
+    /** Whether the broker has the master's role, but no permit. */
+    boolean blocksMaster() {
+        return shared.isMaster() && untilMs() == FENCED;
+    }
+
     long fencings() {
         return fencings;
     }

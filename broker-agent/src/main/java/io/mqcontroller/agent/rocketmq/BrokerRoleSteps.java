@@ -7,6 +7,7 @@ import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.MasterRole;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.BrokerConfig;
 
 /** Carries out the broker's half of a role switch, in the order that {@link StoreRoleSwitch} gives. */
 record BrokerRoleSteps(
@@ -51,5 +52,18 @@ record BrokerRoleSteps(
         smallFiles.syncSoon();
         broker.getReplicasManager().setFenced(false);
         broker.getReplicasManager().registerBrokerWhenRoleChange();
+    }
+
+    @Override
+    public void withdraw() {
+        broker.getReplicasManager().setFenced(true);
+        virtualIp.letGo();
+        BrokerConfig config = broker.getBrokerConfig();
+        broker.getBrokerOuterAPI()
+                .unregisterBrokerAll(
+                        config.getBrokerClusterName(),
+                        virtualIp.ownAddress(),
+                        config.getBrokerName(),
+                        config.getBrokerId());
     }
 }

@@ -178,6 +178,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
+    public void leaveGroup() throws InterruptedException {
+        roles.leaveGroup();
+    }
+
+    @Override
     public void keepSends() {
         forwarding.beginSwitchover();
     }

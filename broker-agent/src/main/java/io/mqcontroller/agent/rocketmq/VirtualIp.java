@@ -42,6 +42,11 @@ final class VirtualIp implements AutoCloseable {
         }
     }
 
+    /** The broker's address without the virtual IP, which the next master shares. */
+    String ownAddress() {
+        return ownAddress.get();
+    }
+
     /** Under which the broker registers. */
     String registeredAddress() {
         return address != null && address.isHeld()

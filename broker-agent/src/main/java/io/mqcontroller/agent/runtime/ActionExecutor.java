@@ -150,6 +150,18 @@ final class ActionExecutor implements AgentAction.Executor {
         });
     }
 
+    @Override
+    public void leaveGroup(AgentAction.LeaveGroup action) {
+        switches.execute(() -> {
+            try {
+                parts.replica().leaveGroup();
+            } catch (Throwable e) {
+                parts.listener().warn("this broker may still replicate under the id of another one; stop it", e);
+            }
+            tell("none", 0, "");
+        });
+    }
+
     private void tell(String role, int masterEpoch, String masterAddress) {
         AgentSettings settings = parts.config().settings();
         roleChange.tell(new RoleChangeCommand.Change(

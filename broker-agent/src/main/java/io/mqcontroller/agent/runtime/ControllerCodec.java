@@ -26,6 +26,7 @@ import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.HandOverReport;
 import io.mqcontroller.proto.controller.HeartbeatReply;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
+import io.mqcontroller.proto.controller.KnownState;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
@@ -92,7 +93,8 @@ public final class ControllerCodec {
             return frame.setRegister(RegisterRequest.newBuilder()
                             .setGroup(group)
                             .setBrokerId(register.brokerId())
-                            .setAddress(register.address())
+                            .setAddress(register.rejected() ? "" : register.address())
+                            .setRejectedAddress(register.rejected() ? register.address() : "")
                             .setHaAddress(register.haAddress()))
                     .build();
         } else if (request instanceof ControllerRequest.AlterSyncStateSet alter) {
@@ -159,6 +161,7 @@ public final class ControllerCodec {
                         .setFailed(heartbeat.handOver().failed()))
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
+                .setKnown(known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked()))
                 .setPromotion(PromotionReport.newBuilder()
                         .setWaiting(heartbeat.promotion().waiting())
                         .setNoWritesSinceEpoch(heartbeat.promotion().noWritesSinceEpoch()))
@@ -174,6 +177,14 @@ public final class ControllerCodec {
                 .setBacklogOffset(log.backlogOffset())
                 .setTailKept(log.tailKept()));
         return candidacy;
+    }
+
+    private static KnownState.Builder known(GroupView view) {
+        return KnownState.newBuilder()
+                .setMaster(view.master())
+                .setMasterEpoch(view.masterEpoch())
+                .addAllSyncStateSet(view.syncStateSet().members())
+                .setSyncStateSetEpoch(Math.max(0, view.syncStateSet().epoch()));
     }
 
     private static String truncated(String text) {

@@ -14,14 +14,18 @@ import java.util.Optional;
  * while the id is applied for {@code cluster#brokerName#id#checkCode} in a file with the suffix {@code -temp}. So a
  * broker can move to the agent and back. Both files are synced, the folder too, and the final identity has a backup
  * beside it: RocketMQ's own broker, which may write here in between, does not sync.
+ *
+ * <p>A file with the suffix {@code -rejected} marks an identity that another broker runs under. An operator removes it.
  */
 final class IdentityFile {
     private final Path file;
     private final Path temporary;
+    private final Path rejection;
 
     IdentityFile(Path file) {
         this.file = file.toAbsolutePath();
         temporary = this.file.resolveSibling(file.getFileName() + "-temp");
+        rejection = this.file.resolveSibling(file.getFileName() + "-rejected");
     }
 
     /**
@@ -34,16 +38,24 @@ final class IdentityFile {
         if (Files.exists(file)) {
             Identity identity = parse(file, 3);
             backUp();
-            return Optional.of(identity);
+            return Optional.of(Files.exists(rejection) ? identity.asRejected() : identity);
         }
         return Files.exists(temporary) ? Optional.of(parse(temporary, 4)) : Optional.empty();
     }
 
     void store(Identity identity) throws IOException {
         String text = identity.cluster() + "#" + identity.brokerName() + "#" + identity.brokerId();
-        if (identity.checkCode().isPresent()) {
+        if (identity.rejected()) {
+            write(
+                    rejection,
+                    "Another broker runs as " + text
+                            + ". While this file exists, this broker takes no role under that id."
+                            + " See the runbook BrokerIdentityConflict.\n");
+        } else if (identity.checkCode().isPresent()) {
             write(temporary, text + "#" + identity.checkCode().get());
         } else {
+            // The rejection was of an identity that an operator has removed.
+            Files.deleteIfExists(rejection);
             write(file, text);
             backUp();
             Files.deleteIfExists(temporary);

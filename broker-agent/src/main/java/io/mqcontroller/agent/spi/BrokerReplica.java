@@ -51,6 +51,17 @@ public interface BrokerReplica {
     void becomeSlave(SlaveRole role) throws Exception;
 
     /**
+     * Ends the replica's role, because another broker has its id; the permit was revoked before the call. On return the replica
+     * neither replicates nor is announced to clients: its master would count its confirmations for the other broker. No role
+     * follows in this process. From the agent's switch thread; may block.
+     *
+     * @throws Exception if it may still replicate; the agent logs that an operator must stop the broker
+     */
+    default void leaveGroup() throws Exception {
+        throw new UnsupportedOperationException("this broker cannot end its role while it runs");
+    }
+
+    /**
      * From the return on, a write is acknowledged only when all these members hold it (if the ack rule is "all in
      * sync"), or counts them for the least number of replicas that it wants. While a change of the SyncStateSet is
      * under way it is the union of the old and the new set.

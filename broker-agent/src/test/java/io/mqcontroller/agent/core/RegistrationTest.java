@@ -1,9 +1,11 @@
 package io.mqcontroller.agent.core;
 
 import static io.mqcontroller.agent.core.AgentHarness.*;
+import static io.mqcontroller.agent.core.AgentHarness.granted;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.mqcontroller.agent.core.ControllerAnswer.Reason;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +31,7 @@ class RegistrationTest {
 
         agent.on(new AgentEvent.IdentityStored()).is(AgentState.IDENTIFIED);
         assertEquals(
-                new ControllerRequest.Register(3, "b1:10911", "b1:10912"),
+                new ControllerRequest.Register(3, "b1:10911", "b1:10912", false),
                 agent.request(ControllerRequest.Register.class));
         agent.answer(ControllerRequest.Register.class, group(view(0, 0, 0))).is(AgentState.REGISTERED);
         assertEquals(3, agent.core.status().brokerId());
@@ -74,8 +76,8 @@ class RegistrationTest {
     @Test
     void refusedRegistrationIsSaidAndTriedAgain() {
         agent.start(identity(1)).greetedByLeader();
-        agent.refuse(ControllerRequest.Register.class, Reason.BROKER_ID_TAKEN);
-        assertTrue(agent.core.status().problem().contains("BROKER_ID_TAKEN"));
+        agent.refuse(ControllerRequest.Register.class, Reason.BAD_REQUEST);
+        assertTrue(agent.core.status().problem().contains("BAD_REQUEST"));
         agent.is(AgentState.IDENTIFIED).after(999);
         assertFalse(agent.asks(ControllerRequest.Register.class));
         agent.after(1);
@@ -88,6 +90,62 @@ class RegistrationTest {
         agent.heartbeat();
         agent.refuse(ControllerRequest.Heartbeat.class, Reason.UNKNOWN_REPLICA).is(AgentState.MASTER);
         agent.answer(ControllerRequest.Register.class, group(view(0, 0, 0))).is(AgentState.MASTER);
+    }
+
+    @Test
+    void rejectedCopyStoresThatAndNeverAsksForTheIdAgain() {
+        agent.start(identity(1)).greetedByLeader();
+        agent.refuse(ControllerRequest.Register.class, Reason.BROKER_ID_TAKEN).is(AgentState.REJECTED);
+        assertEquals(
+                identity(1).asRejected(),
+                agent.last(AgentAction.StoreIdentity.class).identity());
+        assertTrue(agent.core.status().problem().contains("BROKER_ID_TAKEN"));
+        agent.on(new AgentEvent.IdentityNotStored("disk full")).after(1_000);
+        assertTrue(agent.did(AgentAction.StoreIdentity.class));
+        assertTrue(agent.request(ControllerRequest.Register.class).rejected());
+        agent.answer(ControllerRequest.Register.class, group(view(1, 5, 8, 1))).is(AgentState.REJECTED);
+        agent.on(new AgentEvent.IdentityStored()).is(AgentState.REJECTED);
+    }
+
+    @Test
+    void rejectedCopyStaysRejectedAfterARestart() {
+        agent.start(identity(1).asRejected()).is(AgentState.REJECTED).greetedByLeader();
+        assertTrue(agent.request(ControllerRequest.Register.class).rejected());
+        agent.refuse(ControllerRequest.Register.class, Reason.BAD_REQUEST).pass(5_000);
+        assertTrue(agent.request(ControllerRequest.Register.class).rejected());
+        assertFalse(agent.asks(ControllerRequest.Heartbeat.class));
+    }
+
+    @Test
+    void masterThatLosesItsIdIsFencedAndLeavesTheGroup() {
+        agent.master(1).heartbeat();
+        assertTrue(agent.isWritable());
+        agent.refuse(ControllerRequest.Heartbeat.class, Reason.BROKER_ID_TAKEN).is(AgentState.REJECTED);
+        assertFalse(agent.isWritable());
+        assertTrue(agent.indexOf(AgentAction.Fence.class) < agent.indexOf(AgentAction.LeaveGroup.class));
+        assertFalse(agent.push(view(1, 6, 9, 1)).did(AgentAction.BecomeMaster.class));
+    }
+
+    @Test
+    void switchThatEndsAfterTheLossOfTheIdDoesNotCount() {
+        agent.registered(view(2, 5, 8, 1, 2)).done().promiseOver().heartbeat();
+        AgentAction.Ask heartbeat = agent.ask(ControllerRequest.Heartbeat.class);
+        agent.push(view(1, 6, 9, 1)).switchAttempt();
+        agent.answer(heartbeat, new ControllerAnswer.NotDone(Reason.BROKER_ID_TAKEN, "", ""));
+        assertFalse(agent.done().is(AgentState.REJECTED).isWritable());
+    }
+
+    /** An older leader accepts the heartbeats of a displaced broker while its copy is silent. */
+    @Test
+    void roleThatIsRecordedForAnotherAddressIsNeverTaken() {
+        agent.registered(view(2, 5, 8, 1, 2)).done().promiseOver().heartbeat();
+        GroupView elsewhere = new GroupView(
+                1, 6, SyncStateSet.of(9, List.of(1L)), List.of(new ReplicaView(1, "copy:10911", "", true, true)));
+        agent.answer(ControllerRequest.Heartbeat.class, granted(elsewhere, 2_000));
+        assertFalse(agent.did(AgentAction.BecomeMaster.class));
+        agent.answer(ControllerRequest.Register.class, group(view(1, 6, 9, 1)));
+        assertFalse(agent.did(AgentAction.BecomeMaster.class), "the copy may have been master under this epoch");
+        assertTrue(agent.push(view(1, 7, 10, 1)).did(AgentAction.BecomeMaster.class));
     }
 
     @Test

@@ -48,6 +48,24 @@ class IdentityFileTest {
     }
 
     @Test
+    void aRejectionLastsUntilItsFileOrTheIdentityIsRemoved() throws IOException {
+        IdentityFile file = new IdentityFile(folder.resolve("brokerIdentity"));
+        Identity identity = new Identity("c", "b", 1, Optional.empty());
+        file.store(identity);
+        file.store(identity.asRejected());
+        assertEquals(Optional.of(identity.asRejected()), file.read());
+        Files.delete(folder.resolve("brokerIdentity-rejected"));
+        assertEquals(Optional.of(identity), file.read());
+
+        file.store(identity.asRejected());
+        Files.delete(folder.resolve("brokerIdentity"));
+        assertEquals(Optional.empty(), file.read());
+        Identity fresh = new Identity("c", "b", 3, Optional.empty());
+        file.store(fresh);
+        assertEquals(Optional.of(fresh), file.read());
+    }
+
+    @Test
     void theFolderIsMadeWhenItIsMissing() throws IOException {
         IdentityFile file = new IdentityFile(folder.resolve("store/deep/brokerIdentity"));
         file.store(new Identity("c", "b", 1, Optional.empty()));

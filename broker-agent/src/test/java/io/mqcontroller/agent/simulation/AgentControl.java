@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentCore;
 import io.mqcontroller.agent.core.AgentEvent;
@@ -247,6 +248,12 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
                 question, master, ask.masterEpoch(), ask.brokerId(), ask.leaseMs(), ask.ackRule()));
     }
 
+    /** A client of the broker poses as the master of this epoch. */
+    void claimEpoch(int epoch, long leaseMs) {
+        questions.put(++lastQuestion, (confirms, known) -> {});
+        step(new AgentEvent.PeerAsked(lastQuestion, 99, epoch, broker.brokerId(), leaseMs, AckRule.WEAKER));
+    }
+
     @Override
     public void answerPeer(AgentAction.AnswerPeer action) {
         if (action.confirmed()) {
@@ -318,6 +325,11 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         // A master without an agent does not tell its HA address: it is found out over the master's own.
         String from = simulation.broker(action.address()).hasAgent() ? action.haAddress() : action.address();
         broker.becomeSlave(action.masterEpoch(), from, done -> switched(action.attempt(), done));
+    }
+
+    @Override
+    public void leaveGroup(AgentAction.LeaveGroup action) {
+        broker.leaveGroup();
     }
 
     private void switched(long attempt, boolean done) {

@@ -229,6 +229,13 @@ final class BrokerLog {
         foreign = true;
     }
 
+    /** Fills this empty log with the files of another one. */
+    void copyFrom(BrokerLog original) {
+        append(original.messages);
+        begin = original.begin;
+        epochs = original.epochs;
+    }
+
     boolean isForeign() {
         return foreign;
     }

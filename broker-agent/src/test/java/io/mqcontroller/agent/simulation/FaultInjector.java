@@ -47,6 +47,11 @@ final class FaultInjector {
         new Lifecycle(simulation, this, chance.split()).begin();
     }
 
+    /** Adds an incident. For {@link Incident#plan}. */
+    void add(Incident.Kind kind) {
+        new Incident(simulation, chance.split()).schedule(kind);
+    }
+
     private List<Runnable> corners() {
         return List.of(this::corner, this::decapitate, this::silence, this::strand, this::divide, this::freeze);
     }

@@ -188,6 +188,30 @@ enum Mutant {
             return true;
         }
     },
+    KEEPS_A_LOST_ID(IncidentMutants::keepsALostId, Incident.Kind.CLONED_STORE),
+    ROLLED_BACK_SET_IS_TRUSTED(AgentInterference::new, Incident.Kind.ROLLED_BACK_CONTROLLERS) {
+        @Override
+        boolean checksRecordedSet() {
+            return false;
+        }
+
+        @Override
+        Set<Class<? extends Invariant>> without() {
+            return Set.of(SameEpochSameSet.class);
+        }
+    },
+    LEAVES_A_SLOW_LEADER(IncidentMutants::leavesASlowLeader, Incident.Kind.SLOW_LINE) {
+        @Override
+        boolean showsByStandstill() {
+            return true;
+        }
+    },
+    BELIEVES_CLAIMED_EPOCHS(IncidentMutants::believesClaimedEpochs, Incident.Kind.FALSE_EPOCHS) {
+        @Override
+        boolean showsByStandstill() {
+            return true;
+        }
+    },
     ELECTS_FROM_OUTSIDE_THE_SET {
         @Override
         boolean electsFromOutside() {
@@ -341,12 +365,20 @@ enum Mutant {
 
     private final transient Supplier<AgentInterference> interference;
 
+    /** The incident in which it shows; null: random faults find it. */
+    private final Incident.Kind incident;
+
     Mutant() {
         this(AgentInterference::new);
     }
 
     Mutant(Supplier<AgentInterference> interference) {
+        this(interference, null);
+    }
+
+    Mutant(Supplier<AgentInterference> interference, Incident.Kind incident) {
         this.interference = interference;
+        this.incident = incident;
     }
 
     /** Makes a new one for each life of an agent. */
@@ -358,6 +390,9 @@ enum Mutant {
     Plan plan(Chance chance) {
         if (LIFECYCLE.contains(this)) {
             return Lifecycle.plan(chance);
+        }
+        if (incident != null) {
+            return Incident.plan(chance);
         }
         boolean aboutTheSet = ABOUT_THE_SET.contains(this);
         if (!aboutTheSet && !CORNERED.contains(this)) {
@@ -371,6 +406,8 @@ enum Mutant {
     void addFaults(FaultInjector faults) {
         if (LIFECYCLE.contains(this)) {
             faults.addLifecycle();
+        } else if (incident != null) {
+            faults.add(incident);
         }
     }
 
@@ -396,6 +433,11 @@ enum Mutant {
 
     boolean provesNothing() {
         return false;
+    }
+
+    /** Whether the leader compares its record with the SyncStateSet that agents know. */
+    boolean checksRecordedSet() {
+        return true;
     }
 
     long leaseTold(long leaseMs) {

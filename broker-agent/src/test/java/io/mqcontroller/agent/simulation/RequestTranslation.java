@@ -13,6 +13,7 @@ import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
@@ -69,6 +70,7 @@ final class RequestTranslation {
                             register.address(),
                             register.haAddress(),
                             byAgent,
+                            register.rejected(),
                             connection)),
                     byAgent ? RequestTranslation::group : RequestTranslation::livingMaster,
                     answer);
@@ -128,7 +130,20 @@ final class RequestTranslation {
                 h.masterGone(),
                 new PromotionReport(h.promotion().waiting(), mutant.noWritesSinceEpoch(h)),
                 Candidacy.UNKNOWN,
+                mutant.checksRecordedSet() ? known(h) : KnownState.UNKNOWN,
                 connection);
+    }
+
+    private static KnownState known(ControllerRequest.Heartbeat heartbeat) {
+        GroupView view = heartbeat.known();
+        TreeSet<BrokerId> members = new TreeSet<>();
+        view.syncStateSet().members().forEach(id -> members.add(new BrokerId(id)));
+        return new KnownState(
+                view.master() == 0 ? Optional.empty() : Optional.of(new BrokerId(view.master())),
+                view.masterEpoch(),
+                new io.mqcontroller.controller.state.SyncStateSet(
+                        members, Math.max(0, view.syncStateSet().epoch())),
+                heartbeat.writesBlocked());
     }
 
     private ControllerService.Heartbeat plainHeartbeat(ControllerRequest.Heartbeat h) {

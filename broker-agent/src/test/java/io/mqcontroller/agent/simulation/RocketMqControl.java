@@ -9,6 +9,7 @@ import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.HandOverReport;
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.core.PromotionReport;
+import io.mqcontroller.agent.core.SyncStateSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -215,7 +216,7 @@ final class RocketMqControl implements BrokerControl {
     }
 
     private void register() {
-        ask(new ControllerRequest.Register(broker.brokerId(), broker.name, ""), answer -> {
+        ask(new ControllerRequest.Register(broker.brokerId(), broker.name, "", false), answer -> {
             if (answer instanceof ControllerAnswer.Group told) {
                 heartbeat();
                 take(told.group());
@@ -262,6 +263,8 @@ final class RocketMqControl implements BrokerControl {
                 new ControllerRequest.HeartbeatStatus(0, 0, List.of()),
                 HandOverReport.NONE,
                 0,
+                false,
+                new GroupView(0, 0, SyncStateSet.of(0, List.of()), List.of()),
                 false,
                 PromotionReport.NONE);
         List.copyOf(sessions.values()).forEach(session -> session.send(0, heartbeat));

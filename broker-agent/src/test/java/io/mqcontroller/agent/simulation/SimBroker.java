@@ -21,6 +21,7 @@ final class SimBroker extends SimProcess implements Broker {
     private final AgentSettings settings;
     private final BrokerLog log;
     private final Retention retention;
+    private final SimMasterAddress.Neighbours neighbours;
     private final SimCompanion companion;
     private final SimMasterAddress masterAddress;
     private Optional<Identity> identityFile = Optional.empty();
@@ -63,6 +64,7 @@ final class SimBroker extends SimProcess implements Broker {
         this.group = group;
         this.wantedRule = rule;
         this.retention = retention;
+        this.neighbours = neighbours;
         log = new BrokerLog(simulation.quietTopic());
         masterAddress = new SimMasterAddress(this, neighbours);
         companion = new SimCompanion(this, simulation, chance.split());
@@ -87,6 +89,15 @@ final class SimBroker extends SimProcess implements Broker {
                 plan.haMaxTimeSlaveNotCatchupMs(),
                 sound.haConnectionLossGraceMs(),
                 sound.requestTimeoutMs());
+    }
+
+    /** A broker at another address, with a copy of this one's store and identity. */
+    SimBroker copy(int number, Chance ofCopy) {
+        SimBroker copy =
+                new SimBroker(simulation, group, number, isLearner(), wantedRule, retention, neighbours, ofCopy);
+        copy.identityFile = identityFile;
+        copy.log.copyFrom(log);
+        return copy;
     }
 
     // ---- life
@@ -266,6 +277,15 @@ final class SimBroker extends SimProcess implements Broker {
                 masterAddress.endMaster();
             }
             replication.follow(haAddress);
+        });
+    }
+
+    /** Ends its role, after a switch that may be under way. */
+    void leaveGroup() {
+        after(simulation.plan().switchMaxMs() * 1_000 + 1, () -> {
+            beginSwitch(false);
+            role = Role.NONE;
+            masterAddress.endMaster();
         });
     }
 

@@ -143,6 +143,18 @@ final class SimController extends SimProcess
         leadershipLost = false;
     }
 
+    SimDisk backUp() {
+        SimDisk backup = new SimDisk();
+        backup.copyFrom(disk);
+        return backup;
+    }
+
+    /** Ends the process, and puts its machine back to a backup. */
+    void restore(SimDisk backup) {
+        crash();
+        disk.copyFrom(backup);
+    }
+
     /** Raft's thread is held up for a while, and the loop's is not. */
     void stallRaft(long forUs) {
         raftStalled = true;

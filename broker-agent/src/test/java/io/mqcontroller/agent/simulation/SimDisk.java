@@ -129,6 +129,14 @@ final class SimDisk {
         received.reset();
     }
 
+    /** Replaces what is durable here by what is durable on another disk. */
+    void copyFrom(SimDisk other) {
+        entries.clear();
+        entries.addAll(other.entries);
+        hardState = other.hardState;
+        snapshot = other.snapshot;
+    }
+
     RecoveredState recover() {
         // What a snapshot covers and was not dropped yet is not part of the log any more.
         long covered = snapshot.map(there -> there.metadata().last().index()).orElse(0L);

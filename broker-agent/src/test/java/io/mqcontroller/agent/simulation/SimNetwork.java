@@ -44,6 +44,12 @@ final class SimNetwork {
         slow.put(to.name, byUs);
     }
 
+    /** Makes everything on the connections between two processes take so much longer, each way. */
+    void slowDown(SimProcess one, SimProcess other, long byUs) {
+        slow.put(one.name + ">" + other.name, byUs);
+        slow.put(other.name + ">" + one.name, byUs);
+    }
+
     void heal() {
         cuts.clear();
         slow.clear();
@@ -189,8 +195,9 @@ final class SimNetwork {
                 breakOff(toOther);
                 return;
             }
-            long atUs =
-                    simulation.time().nowUs() + delayUs(to, simulation.plan().stallPermille());
+            long atUs = simulation.time().nowUs()
+                    + delayUs(to, simulation.plan().stallPermille())
+                    + slow.getOrDefault(from.name + ">" + to.name, 0L);
             atUs = Math.max(atUs, toOther ? lastToOtherUs : lastToDialerUs);
             if (toOther) {
                 lastToOtherUs = atUs;

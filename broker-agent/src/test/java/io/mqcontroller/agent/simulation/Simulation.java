@@ -234,6 +234,13 @@ public final class Simulation {
 
     // ---- what its parts need of each other
 
+    /** Adds a stopped broker on a copy of another broker's store. */
+    SimBroker addCopyOf(SimBroker original, Chance chance) {
+        SimBroker copy = original.copy(brokers.size(), chance);
+        brokers.put(copy.name, copy);
+        return copy;
+    }
+
     SimBroker broker(String name) {
         return brokers.get(name);
     }

@@ -102,9 +102,21 @@ public interface ControllerService {
      * @param address where it listens
      * @param haAddress from which slaves copy its log; empty if not known
      * @param agent whether an agent hosts it: only such a master gets leases
+     * @param rejected the sender was rejected as a copy before, and only shows that it still runs
      */
     record Register(
-            GroupKey group, BrokerId id, String address, String haAddress, boolean agent, ConnectionId connection) {
+            GroupKey group,
+            BrokerId id,
+            String address,
+            String haAddress,
+            boolean agent,
+            boolean rejected,
+            ConnectionId connection) {
+        /** The registration of a broker that asks for its place in the group. */
+        public Register(
+                GroupKey group, BrokerId id, String address, String haAddress, boolean agent, ConnectionId connection) {
+            this(group, id, address, haAddress, agent, false, connection);
+        }
         /** The registration of a broker without an agent. */
         public Register(GroupKey group, BrokerId id, String address, ConnectionId connection) {
             this(group, id, address, "", false, connection);
@@ -151,6 +163,7 @@ public interface ControllerService {
             boolean masterGone,
             PromotionReport promotion,
             Candidacy candidacy,
+            KnownState known,
             ConnectionId connection) {
         public AgentHeartbeat {
             Objects.requireNonNull(group, "group");
@@ -163,6 +176,7 @@ public interface ControllerService {
             Objects.requireNonNull(status, "status");
             Objects.requireNonNull(promotion, "promotion");
             Objects.requireNonNull(candidacy, "candidacy");
+            Objects.requireNonNull(known, "known");
             Objects.requireNonNull(handOver, "handOver");
             Objects.requireNonNull(connection, "connection");
         }

@@ -47,6 +47,8 @@ public record GroupDetails(
      * @param agent what its agent reported last, if any
      * @param asSlave what the master's agent reports of the replica
      * @param lag how far it is behind, by all that is known
+     * @param rejectedCopies addresses of other brokers that run with its identity
+     * @param unfit why its agent reports it unfit, or ""
      */
     public record OfReplica(
             Replica replica,
@@ -59,11 +61,14 @@ public record GroupDetails(
             Explanation notInSync,
             Optional<OfAgent> agent,
             Optional<AgentStatus.Slave> asSlave,
-            SlaveLag lag) {
+            SlaveLag lag,
+            List<String> rejectedCopies,
+            String unfit) {
         public OfReplica {
             Objects.requireNonNull(replica, "replica");
             Objects.requireNonNull(report, "report");
             heardThrough = List.copyOf(heardThrough);
+            rejectedCopies = List.copyOf(rejectedCopies);
         }
     }
 

@@ -48,6 +48,7 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
         NO_FIRST_MASTER(Severity.WARNING),
         DAMAGED_LOG(Severity.WARNING),
         NO_SUCCESSOR(Severity.WARNING),
+        DUPLICATE_IDENTITY(Severity.WARNING),
         NOT_WHOLE(Severity.INFO);
 
         private final Severity severity;
@@ -67,18 +68,24 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
         NO_MASTER(Effect.NO_WRITES),
         /** Its master is gone, and another replica is about to be elected. */
         ELECTION_WAITS(Effect.NO_WRITES),
+        /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
+        MASTER_NOT_CONFIRMED(Effect.NO_WRITES),
         /** It has never had a master. */
         FIRST_ELECTION_WAITS(Effect.NO_FIRST_MASTER),
         /** The log of a replica holds damaged data. */
         LOG_DAMAGED(Effect.DAMAGED_LOG),
         /** Besides the master no replica is alive, fit and in the SyncStateSet. */
         NO_OTHER_IN_SYNC(Effect.NO_SUCCESSOR),
+        /** A second broker runs with the identity of a replica, and is rejected. */
+        IDENTITY_CONFLICT(Effect.DUPLICATE_IDENTITY),
         /** It has a single replica. */
         ONE_REPLICA(Effect.NO_SUCCESSOR),
         /** A replica is dead, and others could take over. */
         REPLICA_DEAD(Effect.NOT_WHOLE),
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
-        REPLICA_NOT_IN_SYNC(Effect.NOT_WHOLE);
+        REPLICA_NOT_IN_SYNC(Effect.NOT_WHOLE),
+        /** A slave in the SyncStateSet reports that it is unfit, and others could take over. */
+        REPLICA_UNFIT(Effect.NOT_WHOLE);
 
         private final Effect effect;
 

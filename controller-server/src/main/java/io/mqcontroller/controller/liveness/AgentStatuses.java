@@ -26,6 +26,9 @@ public final class AgentStatuses {
      */
     private static final class Said {
         private AgentRole role;
+        /** The masterEpoch under which its broker accepts writes, or -1. */
+        private int writableEpoch;
+
         private long leaseRemainingMs;
         private long fencings;
         private List<AgentStatus.Slave> slaves = List.of();
@@ -39,6 +42,9 @@ public final class AgentStatuses {
         private void take(AgentHeartbeat heartbeat) {
             AgentStatus status = heartbeat.status();
             role = heartbeat.role();
+            boolean blocked =
+                    heartbeat.known().writesBlocked() || heartbeat.promotion().waiting();
+            writableEpoch = role == AgentRole.MASTER && !blocked ? heartbeat.roleEpoch() : -1;
             leaseRemainingMs = status.leaseRemainingMs();
             fencings = status.fencings();
             slaves = newer(slaves, status.slaves());
@@ -87,6 +93,12 @@ public final class AgentStatuses {
     public String unfit(ReplicaKey key) {
         Said said = agents.get(key);
         return said == null ? "" : said.unfit;
+    }
+
+    /** Whether the agent reported last that its broker accepts no writes under this masterEpoch. */
+    public boolean deniesWrites(ReplicaKey key, int masterEpoch) {
+        Said said = agents.get(key);
+        return said != null && said.writableEpoch != masterEpoch;
     }
 
     /** Whether the agent can hand its role over to another replica. */

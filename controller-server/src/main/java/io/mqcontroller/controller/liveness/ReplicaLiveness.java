@@ -143,12 +143,6 @@ public final class ReplicaLiveness {
         return path == null ? OptionalLong.empty() : OptionalLong.of(path.connection);
     }
 
-    /** Why another broker, which listens at {@code address}, can't use the replica's id, in words for an operator. */
-    public String whyTaken(ReplicaKey key, String address) {
-        return "replica " + key.id() + " of " + key.group() + " is alive at " + addressOf(key) + ", so " + address
-                + " must be a copy of it; give the copy an empty store and identity file";
-    }
-
     /** The address that a replica last said it listens at, or "". */
     public String addressOf(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());

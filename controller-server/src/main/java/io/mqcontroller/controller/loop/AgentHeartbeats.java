@@ -13,10 +13,13 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.DamagedMasters;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.IdentityConflicts;
+import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.mastership.LeaseGrants;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.MasterLeases;
+import io.mqcontroller.controller.mastership.RecordCorrections;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
@@ -45,6 +48,8 @@ final class AgentHeartbeats {
     private final SwitchOvers switchOvers;
     private final DamagedMasters damagedMasters;
     private final LogComparisonOrders logOrders;
+    private final IdentityConflicts identities;
+    private final RecordCorrections corrections;
 
     AgentHeartbeats(
             LoopClock clock,
@@ -57,6 +62,8 @@ final class AgentHeartbeats {
             SwitchOvers switchOvers,
             DamagedMasters damagedMasters,
             LogComparisonOrders logOrders,
+            IdentityConflicts identities,
+            RecordCorrections corrections,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -68,6 +75,8 @@ final class AgentHeartbeats {
         this.switchOvers = switchOvers;
         this.damagedMasters = damagedMasters;
         this.logOrders = logOrders;
+        this.identities = identities;
+        this.corrections = corrections;
         this.observer = observer;
     }
 
@@ -79,6 +88,7 @@ final class AgentHeartbeats {
             log.confirm(answer, refused.get());
             return;
         }
+        corrections.check(heartbeat, log.group(heartbeat.group()).orElseThrow());
         BrokerGroup group = log.group(heartbeat.group()).orElseThrow();
         grants.noteResignation(heartbeat, group);
         damagedMasters.look(heartbeat, group);
@@ -120,12 +130,15 @@ final class AgentHeartbeats {
                     "an address must have 1 to " + Limits.MAX_TEXT_LENGTH
                             + " characters, the one for copies may be empty");
         }
+        Optional<Reply.Refused<LeaseAnswer>> foreign = identities.check(heartbeat, group.get());
+        if (foreign.isPresent()) {
+            return foreign;
+        }
         HeartbeatResult result =
                 intake.hear(reportOf(heartbeat, key), log.leader().orElseThrow());
         if (result == HeartbeatResult.ID_TAKEN) {
-            return refused(
-                    Refusal.BROKER_ID_TAKEN,
-                    liveness.whyTaken(new ReplicaKey(key, heartbeat.id()), heartbeat.address()));
+            return Optional.of(
+                    identities.taken(new Claimant(new ReplicaKey(key, heartbeat.id()), heartbeat.address())));
         }
         if (result == HeartbeatResult.TABLE_FULL) {
             return refused(Refusal.OVERLOADED, "too many replicas are remembered already");

@@ -20,6 +20,7 @@ import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
+import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
@@ -27,6 +28,7 @@ import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.PreferredMasters;
+import io.mqcontroller.controller.mastership.RecordCorrections;
 import io.mqcontroller.controller.mastership.RoleAnnouncer;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.mastership.SyncStateSets;
@@ -132,14 +134,17 @@ public final class ControllerCore {
         leases = new MasterLeases(settings.lease(), clock, log, () -> consensus.allKnow(KNOWS_ACK_RULE));
         LogMarks marks = new LogMarks(clock, log, liveness, () -> consensus.allKnow(KNOWS_LOG_MARKS));
         elections = new Elections(settings, clock, log, liveness, leases, marks, policy, observer);
-        problems = new GroupProblemFinder(liveness, log::isLeading);
+        IdentityConflicts identities = new IdentityConflicts(clock, log, liveness, leases);
+        RecordCorrections corrections = new RecordCorrections(clock, log, liveness, elections, leases);
+        problems = new GroupProblemFinder(liveness, agents, identities, log::isLeading);
         view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
         drains = new Drains(clock, log, switchOvers, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
         SyncStateSets syncStateSets =
                 new SyncStateSets(settings, clock, log, liveness, elections, logs, marks, observer);
-        heartbeats = new HeartbeatIntake(clock, log, liveness, elections, marks, syncStateSets, lags, observer);
+        heartbeats =
+                new HeartbeatIntake(clock, log, liveness, elections, marks, syncStateSets, lags, identities, observer);
         forwarding = new HeartbeatForwarding(
                 clock, consensus, log, liveness, heartbeats, observer, settings.relayIntervalMs());
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
@@ -165,10 +170,13 @@ public final class ControllerCore {
                         switchOvers,
                         new DamagedMasters(switchOvers, drains),
                         logOrders,
+                        identities,
+                        corrections,
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, observer),
                 new GroupInspection(clock, liveness, elections, leases, agents, logs, lags, problems),
                 logOrders,
+                identities,
                 observer);
         announcer = new RoleAnnouncer(notifier, liveness);
         this.history = new HistoryWriter(history);
@@ -196,6 +204,8 @@ public final class ControllerCore {
                 new PreferredMasters(settings.preferredMasterHoldMs(), clock, log, liveness, switchOvers),
                 syncStateSets,
                 new LeaseLength(settings.lease(), clock, log),
+                identities,
+                corrections,
                 agents::clear,
                 lags::clear);
     }
@@ -349,7 +359,7 @@ public final class ControllerCore {
                 -1,
                 heartbeat.connection().host(),
                 Candidacy.UNKNOWN);
-        heartbeats.hearUnanswered(report, consensus.self());
+        heartbeats.hear(report, consensus.self());
         observer.onHeartbeat(false);
         forwarding.heard(new ReplicaKey(heartbeat.group(), heartbeat.id()));
     }

@@ -85,7 +85,7 @@ final class HeartbeatForwarding {
         try {
             RelayCodec.Relay content = RelayCodec.decode(relayed.payload(), clock.nowMs());
             for (HeartbeatReport report : content.heartbeats()) {
-                heartbeats.hearUnanswered(report, relayed.from());
+                heartbeats.hear(report, relayed.from());
                 observer.onHeartbeat(true);
             }
             for (long connection : content.closed()) {

@@ -8,6 +8,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.SyncStateSets;
 import io.mqcontroller.controller.replication.DecisionLog;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HeartbeatIntake {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatIntake.class);
-    private static final long CONFLICT_LOG_INTERVAL_MS = 60_000;
+    private static final long LOG_INTERVAL_MS = 60_000;
 
     private final LoopClock clock;
     private final DecisionLog log;
@@ -32,8 +33,9 @@ final class HeartbeatIntake {
     private final LogMarks marks;
     private final SyncStateSets syncStateSets;
     private final SlaveLags lags;
+    private final IdentityConflicts identities;
     private final ControllerObserver observer;
-    private long conflictLogDueMs = Long.MIN_VALUE;
+
     private long epochLogDueMs = Long.MIN_VALUE;
 
     HeartbeatIntake(
@@ -44,6 +46,7 @@ final class HeartbeatIntake {
             LogMarks marks,
             SyncStateSets syncStateSets,
             SlaveLags lags,
+            IdentityConflicts identities,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -52,15 +55,22 @@ final class HeartbeatIntake {
         this.marks = marks;
         this.syncStateSets = syncStateSets;
         this.lags = lags;
+        this.identities = identities;
         this.observer = observer;
     }
 
     /** Takes in a heartbeat that {@code node} heard; if it is refused, the caller tells the sender. */
     HeartbeatResult hear(HeartbeatReport heard, NodeId node) {
         HeartbeatReport report = withBelievableEpochs(heard);
-        HeartbeatResult result = liveness.hear(report, node, clock.nowMs());
+        ReplicaKey key = new ReplicaKey(report.group(), report.id());
+        HeartbeatResult result = identities.isCopy(key, report.address())
+                ? HeartbeatResult.ID_TAKEN
+                : liveness.hear(report, node, clock.nowMs());
         switch (result) {
-            case ID_TAKEN -> observer.onHeartbeatRefused("id_taken");
+            case ID_TAKEN -> {
+                identities.onRejected(key, report.address());
+                observer.onHeartbeatRefused("id_taken");
+            }
             case TABLE_FULL -> observer.onHeartbeatRefused("table_full");
             case NEWS, AS_BEFORE -> spread(report, result);
         }
@@ -78,7 +88,7 @@ final class HeartbeatIntake {
             return report;
         }
         if (clock.nowMs() >= epochLogDueMs) {
-            epochLogDueMs = clock.nowMs() + CONFLICT_LOG_INTERVAL_MS;
+            epochLogDueMs = clock.nowMs() + LOG_INTERVAL_MS;
             LOG.warn(
                     "event=epoch_not_believed group={} broker={} address={} claimed={} assigned={}",
                     report.group(),
@@ -88,19 +98,6 @@ final class HeartbeatIntake {
                     assigned);
         }
         return report.withoutEpochs();
-    }
-
-    /** Takes in a heartbeat that has no answer, so that a conflict of broker ids goes to the log. */
-    void hearUnanswered(HeartbeatReport report, NodeId node) {
-        if (hear(report, node) == HeartbeatResult.ID_TAKEN && clock.nowMs() >= conflictLogDueMs) {
-            conflictLogDueMs = clock.nowMs() + CONFLICT_LOG_INTERVAL_MS;
-            LOG.warn(
-                    "event=broker_id_conflict group={} broker={} kept={} refused={}",
-                    report.group(),
-                    report.id(),
-                    liveness.addressOf(new ReplicaKey(report.group(), report.id())),
-                    report.address());
-        }
     }
 
     private void spread(HeartbeatReport report, HeartbeatResult result) {

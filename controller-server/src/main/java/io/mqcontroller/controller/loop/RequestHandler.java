@@ -23,6 +23,7 @@ import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
+import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.MasterLeases;
@@ -69,6 +70,7 @@ final class RequestHandler {
     private final EndedBrokers endedBrokers;
     private final GroupInspection inspection;
     private final LogComparisonOrders logOrders;
+    private final IdentityConflicts identities;
     private final ControllerObserver observer;
 
     RequestHandler(
@@ -86,6 +88,7 @@ final class RequestHandler {
             EndedBrokers endedBrokers,
             GroupInspection inspection,
             LogComparisonOrders logOrders,
+            IdentityConflicts identities,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
@@ -101,6 +104,7 @@ final class RequestHandler {
         this.endedBrokers = endedBrokers;
         this.inspection = inspection;
         this.logOrders = logOrders;
+        this.identities = identities;
         this.observer = observer;
     }
 
@@ -139,10 +143,9 @@ final class RequestHandler {
                 || !request.haAddress().isEmpty() && isBadText("register", "haAddress", request.haAddress(), answer)) {
             return;
         }
-        ReplicaKey key = new ReplicaKey(request.group(), request.id());
-        long connection = request.connection().value();
-        if (liveness.isTaken(key, request.address(), connection, clock.nowMs())) {
-            refuse("register", answer, Refusal.BROKER_ID_TAKEN, liveness.whyTaken(key, request.address()));
+        Optional<Reply.Refused<RoleView>> conflict = identities.check(request);
+        if (conflict.isPresent()) {
+            refuse("register", answer, conflict.get().refusal(), conflict.get().message());
             return;
         }
         Decision<RegisterBroker.Registered> decision = RegisterBroker.decide(

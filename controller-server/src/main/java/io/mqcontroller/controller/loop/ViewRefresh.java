@@ -69,10 +69,10 @@ final class ViewRefresh {
                 dueMs = clock.nowMs() + INTERVAL_MS;
                 return;
             }
-            underWay = new ViewBuilder(log, liveness, lags, clock.nowMs());
+            underWay = new ViewBuilder(log, liveness, lags, problems, clock.nowMs());
         }
         if (underWay.addSome(GROUPS_A_TURN)) {
-            view = underWay.build(log, agents, problems);
+            view = underWay.build(log, agents);
             underWay = null;
             int groups = view.metadata().groups().size();
             dueMs = clock.nowMs() + Math.max(INTERVAL_MS, INTERVAL_MS * groups / GROUPS_AN_INTERVAL);

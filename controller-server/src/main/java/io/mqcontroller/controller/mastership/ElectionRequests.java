@@ -203,8 +203,10 @@ public final class ElectionRequests {
         refuse(
                 request,
                 Refusal.NO_ELIGIBLE_REPLICA,
-                "the master " + group.master().map(BrokerId::toString).orElse("") + " of " + group.key()
-                        + " is restarting; the election waits for its first heartbeat");
+                elections.softState(group.key()).isDisputed(group)
+                        ? "agents contradict the record of " + group.key() + "; the election waits for its correction"
+                        : "the master " + group.master().map(BrokerId::toString).orElse("") + " of " + group.key()
+                                + " is restarting; the election waits for its first heartbeat");
     }
 
     private void refuse(Request request, Refusal refusal, String message) {

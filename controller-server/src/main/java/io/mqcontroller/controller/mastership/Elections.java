@@ -185,9 +185,12 @@ public final class Elections implements LeaderTask {
         waiting.forEach(request -> request.attempt().run());
     }
 
-    /** The election that a group that had a master needs now; empty while its master may still come back from a restart. */
+    /** The election that a group that had a master needs now; empty while its master restarts, or its record is in doubt. */
     Optional<Decision<Election>> decide(BrokerGroup group) {
         GroupSoftState state = softState(group.key());
+        if (state.isDisputed(group)) {
+            return Optional.empty();
+        }
         LivenessView live = viewOf(group);
         // The mark tells of a restart that an earlier leader has seen.
         if (state.awaitsRanking(group)

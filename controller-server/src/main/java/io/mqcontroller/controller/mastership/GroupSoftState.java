@@ -37,6 +37,9 @@ public final class GroupSoftState {
     /** When its lease has run out. */
     private long replacementDueMs = NEVER;
 
+    /** The record is in doubt until its masterEpoch is above this one. */
+    private int disputedEpoch = -1;
+
     private BrokerId heir;
     private int heirEpoch = -1;
     private BrokerId restarted;
@@ -89,6 +92,16 @@ public final class GroupSoftState {
     /** Forgets that the master is to be replaced; {@link #isToBeReplaced} may note it anew. */
     void mayStay() {
         replacedEpoch = -1;
+    }
+
+    /** Notes that agents contradict the record, and report epochs up to this one. */
+    void isDisputedUpTo(int masterEpoch) {
+        disputedEpoch = masterEpoch;
+    }
+
+    /** Whether the record waits for {@link RecordCorrections}: its SyncStateSet may be outdated. */
+    boolean isDisputed(BrokerGroup group) {
+        return group.everElected() && group.masterEpoch() <= disputedEpoch;
     }
 
     /** Whether the master must get no further lease. */

@@ -101,7 +101,9 @@ public final class LeaseGrants {
         if (state.awaitsRanking(group)) {
             return Optional.of(LeaseRefusal.RESTARTED);
         }
-        if (state.isBeingReplaced(group) || !heartbeat.unfit().isEmpty() && elections.wouldReplaceMaster(group)) {
+        if (state.isBeingReplaced(group)
+                || state.isDisputed(group)
+                || !heartbeat.unfit().isEmpty() && elections.wouldReplaceMaster(group)) {
             return Optional.of(LeaseRefusal.BEING_REPLACED);
         }
         return Optional.empty();

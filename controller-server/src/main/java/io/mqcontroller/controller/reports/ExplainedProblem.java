@@ -53,6 +53,7 @@ public record ExplainedProblem(
         EXPECT_ONE_REPLICA,
         ALLOW_UNCLEAN_ELECTION,
         FORBID_UNCLEAN_ELECTION,
-        REMOVE_GROUP
+        REMOVE_GROUP,
+        STOP_COPY
     }
 }

@@ -59,6 +59,7 @@ public final class GroupInspection {
 
     public GroupDetails.Page page(ClusterMetadata state, GroupQuery query) {
         int limit = query.limit() <= 0 ? MAX_PAGE : Math.min(query.limit(), MAX_PAGE);
+        problems.refreshCopies();
         List<BrokerGroup> found = new ArrayList<>();
         state.groups().forEach((key, group) -> {
             if (found.size() <= limit && matches(query, key)) {
@@ -141,7 +142,9 @@ public final class GroupInspection {
                     whyNotInSync(group, id, live.isAlive(id)),
                     agents.of(key),
                     asSlave,
-                    group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs())));
+                    group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs()),
+                    problems.copiesOf(key),
+                    agents.unfit(key)));
         }
         return new GroupDetails(
                 group,

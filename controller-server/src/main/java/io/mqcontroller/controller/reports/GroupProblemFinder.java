@@ -4,18 +4,24 @@ import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.LogView;
+import io.mqcontroller.controller.api.ReplicaProblem;
+import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.IdentityConflicts;
+import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.Replica;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +30,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the groups that are not well, and remembers since when. A follower knows no liveness, so it finds only what the
@@ -35,8 +42,11 @@ public final class GroupProblemFinder {
             .thenComparing(problem -> problem.group().key());
 
     private final ReplicaLiveness liveness;
+    private final AgentStatuses agents;
+    private final IdentityConflicts identities;
     private final BooleanSupplier leading;
     private Set<ReplicaKey> damaged = Set.of();
+    private Map<ReplicaKey, List<String>> copies = Map.of();
     private Map<GroupKey, GroupProblem> known = Map.of();
 
     private record Finding(Reason reason, List<BrokerId> replicas) {
@@ -44,8 +54,11 @@ public final class GroupProblemFinder {
         private static final Optional<Finding> ONE_REPLICA = Optional.of(new Finding(Reason.ONE_REPLICA, List.of()));
     }
 
-    public GroupProblemFinder(ReplicaLiveness liveness, BooleanSupplier leading) {
+    public GroupProblemFinder(
+            ReplicaLiveness liveness, AgentStatuses agents, IdentityConflicts identities, BooleanSupplier leading) {
         this.liveness = liveness;
+        this.agents = agents;
+        this.identities = identities;
         this.leading = leading;
     }
 
@@ -61,12 +74,13 @@ public final class GroupProblemFinder {
                 .filter(log -> log.log().isDamaged())
                 .map(log -> new ReplicaKey(log.group(), log.id()))
                 .collect(Collectors.toSet());
+        refreshCopies();
         Collection<BrokerGroup> all = suspects;
-        if (!damaged.isEmpty()) {
+        if (!damaged.isEmpty() || !copies.isEmpty()) {
             all = new LinkedHashSet<>(suspects);
-            for (ReplicaKey key : damaged) {
-                state.group(key.group()).ifPresent(all::add);
-            }
+            Stream.concat(damaged.stream(), copies.keySet().stream())
+                    .flatMap(key -> state.group(key.group()).stream())
+                    .forEach(all::add);
         }
         List<GroupProblem> problems = new ArrayList<>();
         // In some clusters all groups have this problem. It takes no sorting: they come in the order of their names.
@@ -87,7 +101,36 @@ public final class GroupProblemFinder {
             worse++;
         }
         problems.addAll(worse, alone);
-        return new GroupProblems(nowMs, problems);
+        return new GroupProblems(nowMs, problems, ofReplicas(problems));
+    }
+
+    /** Reads which rejected copies run now. */
+    void refreshCopies() {
+        copies = identities.copies().stream()
+                .collect(Collectors.groupingBy(
+                        Claimant::replica,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Claimant::address, Collectors.toList())));
+    }
+
+    /** The addresses of the rejected copies of this replica. */
+    List<String> copiesOf(ReplicaKey key) {
+        return copies.getOrDefault(key, List.of());
+    }
+
+    private List<ReplicaProblem> ofReplicas(List<GroupProblem> problems) {
+        List<ReplicaProblem> found = new ArrayList<>();
+        copies.keySet()
+                .forEach(key ->
+                        found.add(new ReplicaProblem(key.group(), key.id(), ReplicaProblem.Kind.IDENTITY_CONFLICT)));
+        for (GroupProblem problem : problems) {
+            BrokerGroup group = problem.group();
+            if (problem.reason() != Reason.ONE_REPLICA) {
+                unfitSlaves(group)
+                        .forEach(id -> found.add(new ReplicaProblem(group.key(), id, ReplicaProblem.Kind.UNFIT)));
+            }
+        }
+        return found;
     }
 
     private void addLiveness(List<GroupProblem> problems, long nowMs) {
@@ -121,8 +164,11 @@ public final class GroupProblemFinder {
         } else if (!isAlive(group, group.master().get())) {
             // If no replica can be elected, that is recorded when the lease is over.
             return Optional.of(new Finding(Reason.ELECTION_WAITS, List.of()));
+        } else if (isMasterUnconfirmed(group)) {
+            return Optional.of(new Finding(
+                    Reason.MASTER_NOT_CONFIRMED, List.of(group.master().get())));
         }
-        if (group.replicas().size() == 1 && damaged.isEmpty()) {
+        if (group.replicas().size() == 1 && damaged.isEmpty() && copies.isEmpty()) {
             return Finding.ONE_REPLICA;
         }
         List<BrokerId> broken = those(group, id -> damaged.contains(new ReplicaKey(group.key(), id)));
@@ -132,22 +178,52 @@ public final class GroupProblemFinder {
         List<BrokerId> dead = those(group, id -> !isAlive(group, id));
         boolean succeeded = group.syncStateSet().members().stream()
                 .anyMatch(id -> !group.isMaster(id) && isAlive(group, id) && isFit(group, id));
-        if (!succeeded) {
-            List<BrokerId> others = those(group, id -> !group.isMaster(id) && !isLearner(group, id));
-            return Optional.of(new Finding(others.isEmpty() ? Reason.ONE_REPLICA : Reason.NO_OTHER_IN_SYNC, others));
+        List<BrokerId> others = those(group, id -> !group.isMaster(id) && !isLearner(group, id));
+        List<BrokerId> copied = those(group, id -> copies.containsKey(new ReplicaKey(group.key(), id)));
+        if (!succeeded && !others.isEmpty()) {
+            return Optional.of(new Finding(Reason.NO_OTHER_IN_SYNC, others));
+        } else if (!copied.isEmpty()) {
+            return Optional.of(new Finding(Reason.IDENTITY_CONFLICT, copied));
+        } else if (!succeeded) {
+            return Finding.ONE_REPLICA;
         } else if (!dead.isEmpty()) {
             return Optional.of(new Finding(Reason.REPLICA_DEAD, dead));
         }
         List<BrokerId> apart = those(group, id -> !group.syncStateSet().contains(id) && !isLearner(group, id));
-        return apart.isEmpty() ? Optional.empty() : Optional.of(new Finding(Reason.REPLICA_NOT_IN_SYNC, apart));
+        if (!apart.isEmpty()) {
+            return Optional.of(new Finding(Reason.REPLICA_NOT_IN_SYNC, apart));
+        }
+        List<BrokerId> unfit = unfitSlaves(group);
+        return unfit.isEmpty() ? Optional.empty() : Optional.of(new Finding(Reason.REPLICA_UNFIT, unfit));
     }
 
-    /** Whether nothing can be wrong with the group but its logs. Nearly all groups are so, nearly always. */
-    static boolean isWhole(BrokerGroup group, boolean allAliveAndFit) {
+    /** An unmodified broker does not report its role. But if its log has a newer epoch than the record, the record is outdated. */
+    private boolean isMasterUnconfirmed(BrokerGroup group) {
+        if (!leading.getAsBoolean()) {
+            return false;
+        }
+        Replica master = group.masterReplica().orElseThrow();
+        return master.agent()
+                ? agents.deniesWrites(new ReplicaKey(group.key(), master.id()), group.masterEpoch())
+                : liveness.epochOf(group.key(), master.id()) > group.masterEpoch();
+    }
+
+    private List<BrokerId> unfitSlaves(BrokerGroup group) {
+        return those(
+                group,
+                id -> !group.isMaster(id)
+                        && group.syncStateSet().contains(id)
+                        && isAlive(group, id)
+                        && !isFit(group, id));
+    }
+
+    /** Whether nothing can be wrong with the group but its logs, or a copy. Nearly all groups are so, nearly always. */
+    boolean isWhole(BrokerGroup group, boolean allAliveAndFit) {
         return allAliveAndFit
                 && group.master().isPresent()
                 && group.replicas().size() > 1
-                && group.syncStateSet().members().size() == group.replicas().size();
+                && group.syncStateSet().members().size() == group.replicas().size()
+                && !isMasterUnconfirmed(group);
     }
 
     private static List<BrokerId> those(BrokerGroup group, Predicate<BrokerId> wanted) {

@@ -75,6 +75,8 @@ final class ProblemSentence {
             case DAMAGED_LOG -> single ? "has a damaged log" : "have a damaged log";
             case NO_SUCCESSOR ->
                 single ? "has no replica that could take over" : "have no replica that could take over";
+            case DUPLICATE_IDENTITY ->
+                single ? "has two brokers with one identity" : "have two brokers with one identity";
             case NOT_WHOLE -> single ? "lacks a replica" : "lack a replica";
         };
     }

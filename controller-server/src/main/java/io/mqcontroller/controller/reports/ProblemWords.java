@@ -76,6 +76,12 @@ final class ProblemWords {
                         + states(mentioned);
             case ELECTION_WAITS ->
                 "has lost its master; another replica is elected as soon as the old master surely takes no writes";
+            case MASTER_NOT_CONFIRMED ->
+                "may take no writes: its recorded master " + master()
+                        + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
+            case IDENTITY_CONFLICT ->
+                "takes writes, but a second broker runs with the identity of " + ids(mentioned) + ", and is rejected";
+            case REPLICA_UNFIT -> "takes writes, and others could take over, but " + ids(mentioned) + " is not fit to";
             case FIRST_ELECTION_WAITS -> "has not had a master yet" + states(mentioned);
             case LOG_DAMAGED -> "has damaged data in the log of " + ids(mentioned);
             case NO_OTHER_IN_SYNC ->
@@ -166,7 +172,13 @@ final class ProblemWords {
                         "mqctl group expect " + name + " --replicas 1",
                         ""));
             }
-            case ELECTION_WAITS, REPLICA_NOT_IN_SYNC -> {
+            case IDENTITY_CONFLICT ->
+                steps.add(new Step(
+                        Kind.STOP_COPY,
+                        "Stop the rejected broker, and keep its store: it may hold messages that no replica has.",
+                        "",
+                        ""));
+            case ELECTION_WAITS, MASTER_NOT_CONFIRMED, REPLICA_NOT_IN_SYNC, REPLICA_UNFIT -> {
                 // Passes, or the first step says what is in the way.
             }
         }
@@ -218,6 +230,9 @@ final class ProblemWords {
     private String runbook() {
         return switch (problem.reason()) {
             case NO_MASTER, ELECTION_WAITS, FIRST_ELECTION_WAITS -> "BrokerGroupWithoutMaster";
+            case MASTER_NOT_CONFIRMED -> "MasterNotConfirmed";
+            case IDENTITY_CONFLICT -> "BrokerIdentityConflict";
+            case REPLICA_UNFIT -> "SlaveUnfit";
             case LOG_DAMAGED -> "LogDamaged";
             case NO_OTHER_IN_SYNC, ONE_REPLICA, REPLICA_NOT_IN_SYNC -> "SyncStateSetOfOne";
             case REPLICA_DEAD -> "ReplicaDead";

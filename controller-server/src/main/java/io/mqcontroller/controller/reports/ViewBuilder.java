@@ -20,6 +20,7 @@ import java.util.List;
 public final class ViewBuilder {
     private final ReplicaLiveness liveness;
     private final SlaveLags lags;
+    private final GroupProblemFinder problems;
     private final boolean leading;
     private final long nowMs;
     private int replicas;
@@ -38,9 +39,11 @@ public final class ViewBuilder {
     private final Iterator<BrokerGroup> left;
 
     /** Begins a view of the committed state as it is now. */
-    public ViewBuilder(DecisionLog log, ReplicaLiveness liveness, SlaveLags lags, long nowMs) {
+    public ViewBuilder(
+            DecisionLog log, ReplicaLiveness liveness, SlaveLags lags, GroupProblemFinder problems, long nowMs) {
         this.liveness = liveness;
         this.lags = lags;
+        this.problems = problems;
         this.leading = log.isLeading();
         this.nowMs = nowMs;
         metadata = log.committed().metadata();
@@ -56,7 +59,7 @@ public final class ViewBuilder {
     }
 
     /** The view, once all groups have been added. */
-    public ControllerView build(DecisionLog log, AgentStatuses agents, GroupProblemFinder problems) {
+    public ControllerView build(DecisionLog log, AgentStatuses agents) {
         AgentsView agentsView = agents.view(liveness, slaves);
         return new ControllerView(
                 metadata,
@@ -96,8 +99,7 @@ public final class ViewBuilder {
         }
         withAgent += agents;
         mixed += group.isMixed() ? 1 : 0;
-        if (!GroupProblemFinder.isWhole(
-                group, !leading || aliveAndFit == group.replicas().size())) {
+        if (!problems.isWhole(group, !leading || aliveAndFit == group.replicas().size())) {
             suspects.add(group);
         }
         if (group.master().isPresent()) {

@@ -22,11 +22,11 @@ public final class GroupReports {
     /** The state of a group in one word. */
     public enum State {
         OK(Tone.GOOD),
-        /** It takes writes, but a replica is dead or not in the SyncStateSet, or no slave is fit to take over. */
+        /** It takes writes, but a replica is dead, unfit, copied or not in the SyncStateSet. */
         DEGRADED(Tone.WARNING),
         /** It waits for its first election. */
         NEW(Tone.WARNING),
-        /** It has no master that is alive. */
+        /** It has no master that is alive and accepts writes. */
         NO_MASTER(Tone.BAD);
 
         private final Tone tone;
@@ -49,8 +49,13 @@ public final class GroupReports {
         if (master.isEmpty() || !master.get().getAlive()) {
             return group.getEverElected() ? State.NO_MASTER : State.NEW;
         }
+        if (group.getProblem().getCode().equals("MASTER_NOT_CONFIRMED")) {
+            return State.NO_MASTER;
+        }
         boolean whole = group.getReplicasList().stream()
                 .allMatch(replica -> replica.getAlive()
+                        && replica.getRejectedCopiesCount() == 0
+                        && (replica.getLearner() || replica.getUnfit().isEmpty())
                         && (replica.getLearner() || group.getSyncStateSetList().contains(replica.getBrokerId())));
         return whole && !lacksSuccessor(group) ? State.OK : State.DEGRADED;
     }
@@ -178,6 +183,7 @@ public final class GroupReports {
                 .forEach(replica -> report.line(
                         "replica " + replica.getBrokerId() + " is not in sync: " + replica.getNotInSync(),
                         Tone.WARNING));
+        group.getReplicasList().forEach(replica -> describeFitness(report, replica));
         group.getReplicasList().stream()
                 .filter(LogCheck::isDamaged)
                 .forEach(replica -> report.line(
@@ -192,6 +198,21 @@ public final class GroupReports {
             Problems.addSteps(report, group.getProblem());
         }
         return report;
+    }
+
+    private static void describeFitness(Report report, ReplicaDetails replica) {
+        // Of a replica outside the set, the line on why it is not in sync has the same cause.
+        if (replica.getAlive()
+                && !replica.getUnfit().isEmpty()
+                && replica.getNotInSync().isEmpty()) {
+            report.line(
+                    "replica " + replica.getBrokerId() + " is unfit to be master: " + replica.getUnfit(), Tone.WARNING);
+        }
+        replica.getRejectedCopiesList()
+                .forEach(address -> report.line(
+                        "the broker at " + address + " is rejected: it has the identity of replica "
+                                + replica.getBrokerId() + ", so one store is a copy of the other",
+                        Tone.WARNING));
     }
 
     private static Cell headline(GroupDetails group, State state) {
@@ -368,6 +389,10 @@ public final class GroupReports {
                 replica.getNotElectable().isEmpty() ? null : replica.getNotElectable(),
                 "notInSync",
                 replica.getNotInSync().isEmpty() ? null : replica.getNotInSync(),
+                "unfit",
+                replica.getUnfit().isEmpty() ? null : replica.getUnfit(),
+                "rejectedCopies",
+                replica.getRejectedCopiesList(),
                 "cutOff",
                 replica.getCutOff().isEmpty() ? null : replica.getCutOff());
     }

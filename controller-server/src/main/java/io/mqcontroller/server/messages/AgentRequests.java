@@ -16,12 +16,14 @@ import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
@@ -95,12 +97,16 @@ public final class AgentRequests {
     }
 
     public Register register(RegisterRequest request) throws BadRequestException {
+        boolean rejected = !request.getRejectedAddress().isEmpty();
         return new Register(
                 group(request.getGroup()),
                 id("broker_id", request.getBrokerId()),
-                address("address", request.getAddress()),
+                rejected
+                        ? address("rejected_address", request.getRejectedAddress())
+                        : address("address", request.getAddress()),
                 addressOrNone("ha_address", request.getHaAddress()),
                 true,
+                rejected,
                 connection);
     }
 
@@ -140,7 +146,27 @@ public final class AgentRequests {
                                 "promotion.no_writes_since_epoch",
                                 request.getPromotion().getNoWritesSinceEpoch())),
                 candidacy(request.getCandidacy()),
+                known(request.getKnown()),
                 connection);
+    }
+
+    private KnownState known(io.mqcontroller.proto.controller.KnownState said) throws BadRequestException {
+        if (said.getMasterEpoch() == 0) {
+            return KnownState.UNKNOWN;
+        }
+        if (said.getSyncStateSetCount() > Limits.MAX_IDS) {
+            throw new BadRequestException(
+                    "known.sync_state_set has " + said.getSyncStateSetCount() + " entries; at most " + Limits.MAX_IDS);
+        }
+        SortedSet<BrokerId> members = new TreeSet<>();
+        for (long member : said.getSyncStateSetList()) {
+            members.add(id("known.sync_state_set", member));
+        }
+        return new KnownState(
+                said.getMaster() == 0 ? Optional.empty() : Optional.of(id("known.master", said.getMaster())),
+                atLeast(0, "known.master_epoch", said.getMasterEpoch()),
+                new SyncStateSet(members, atLeast(0, "known.sync_state_set_epoch", said.getSyncStateSetEpoch())),
+                said.getWritesBlocked());
     }
 
     private static Candidacy candidacy(io.mqcontroller.proto.controller.Candidacy said) {

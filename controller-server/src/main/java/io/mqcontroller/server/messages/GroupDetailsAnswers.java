@@ -76,6 +76,8 @@ public final class GroupDetailsAnswers {
                 .setNotElectableReason(of(details.notElectable()))
                 .setNotInSync(details.notInSync().text())
                 .setNotInSyncReason(of(details.notInSync()))
+                .addAllRejectedCopies(details.rejectedCopies())
+                .setUnfit(details.unfit())
                 .setDrained(details.replica().drained());
         details.heardThrough().forEach(node -> message.addHeardThrough(node.value()));
         details.agent().ifPresent(agent -> message.setRole(roleOf(agent.role()))

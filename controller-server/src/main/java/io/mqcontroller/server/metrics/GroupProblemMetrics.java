@@ -17,6 +17,7 @@ public final class GroupProblemMetrics {
     private final Supplier<ControllerView> view;
     private final Supplier<ProblemReport> problems;
     private final MultiGauge problem;
+    private final MultiGauge replicaProblem;
 
     /** Registers the metrics; they are updated for each scrape. */
     public GroupProblemMetrics(Metrics metrics, Supplier<ControllerView> view, Supplier<ProblemReport> problems) {
@@ -27,11 +28,34 @@ public final class GroupProblemMetrics {
                 "",
                 "1: something is wrong with this group, by the worst reason. Only the worst 100 have a series, and only on the"
                         + " leader.");
+        replicaProblem = metrics.multiGauge(
+                "replica.problem",
+                "",
+                "1: a second broker runs with this replica's identity, or it is in the SyncStateSet but unfit to take over. At most 100"
+                        + " have a series, and only on the leader.");
         metrics.beforeEachPage(this::refresh);
     }
 
     private void refresh() {
         problem.register(view.get().leading() ? rows() : List.of(), true);
+        replicaProblem.register(view.get().leading() ? replicaRows() : List.of(), true);
+    }
+
+    private List<MultiGauge.Row<?>> replicaRows() {
+        return view.get().problems().replicas().stream()
+                .limit(MAX_SERIES)
+                .map(replica -> MultiGauge.Row.of(
+                        Tags.of(
+                                "cluster",
+                                replica.group().cluster(),
+                                "broker_name",
+                                replica.group().brokerName(),
+                                "broker_id",
+                                replica.id().toString(),
+                                "reason",
+                                replica.kind().name()),
+                        1))
+                .collect(Collectors.toList());
     }
 
     private List<MultiGauge.Row<?>> rows() {

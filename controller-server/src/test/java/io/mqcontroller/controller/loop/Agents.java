@@ -8,6 +8,7 @@ import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.RoleView;
@@ -61,6 +62,7 @@ final class Agents {
         boolean masterGone;
         PromotionReport promotion = PromotionReport.NONE;
         Candidacy candidacy = Candidacy.UNKNOWN;
+        KnownState known = KnownState.UNKNOWN;
 
         /** Whether it reports no role, as during a switch. */
         boolean fenced;
@@ -109,6 +111,7 @@ final class Agents {
                     masterGone,
                     promotion,
                     candidacy,
+                    known,
                     new ConnectionId(broker.connection));
         }
 

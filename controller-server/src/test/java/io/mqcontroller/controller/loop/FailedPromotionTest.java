@@ -313,13 +313,16 @@ class FailedPromotionTest {
         agents.pass(2_000);
         assertTrue(details().replicas().get(1).notElectable().text().endsWith(CAUSE));
         assertTrue(askForTwo().message().endsWith(CAUSE));
-        assertTrue(reporter.get().summary().isWell());
+        assertEquals(
+                GroupProblem.Reason.REPLICA_UNFIT,
+                details().problem().orElseThrow().reason());
         three.unfit = CAUSE;
         agents.pass(2_000);
         assertEquals(
                 GroupProblem.Reason.NO_OTHER_IN_SYNC,
                 details().problem().orElseThrow().reason());
         assertFalse(reporter.get().summary().isWell());
+        two.unfit = "";
         three.unfit = "";
         agents.pass(2_000);
         assertTrue(reporter.get().summary().isWell());

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.loop;
 
-import static io.mqcontroller.controller.loop.Agents.COUNTED_MS;
 import static io.mqcontroller.controller.loop.Agents.LEASE_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -88,8 +87,9 @@ class LeaseTest extends LeaseScenario {
         assertEquals(0, master.beat().value().leaseMs());
         assertEquals(List.of(LeaseRefusal.NEWER_EPOCH_KNOWN), refusals());
         master.kill();
-        agents.pass(COUNTED_MS + 100);
-        assertEquals(41, h.group("g").masterEpoch());
+        agents.pass(6_000);
+        assertEquals(
+                42, h.group("g").masterEpoch(), "one epoch for the correction of the record, one for the election");
     }
 
     @Test

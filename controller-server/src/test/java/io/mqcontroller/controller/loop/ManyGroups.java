@@ -13,6 +13,7 @@ import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
@@ -395,6 +396,7 @@ final class ManyGroups {
                 false,
                 PromotionReport.NONE,
                 new Candidacy(0, end, 0, false, true),
+                KnownState.UNKNOWN,
                 connection(group, id));
     }
 

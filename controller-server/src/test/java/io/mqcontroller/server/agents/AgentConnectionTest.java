@@ -13,6 +13,7 @@ import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
@@ -257,6 +258,7 @@ class AgentConnectionTest {
                         true,
                         new PromotionReport(true, 3),
                         new Candidacy(0, 80, -1, true, false),
+                        KnownState.UNKNOWN,
                         new ConnectionId(1))),
                 agent.service.calls);
     }

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.api.LogView;
+import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.replication.StateCheckpoint;
@@ -173,7 +174,10 @@ class AlarmRulesTest {
                 5,
                 1,
                 agents,
-                GroupProblems.NONE);
+                new GroupProblems(
+                        0,
+                        List.of(),
+                        List.of(new ReplicaProblem(slave.group(), new BrokerId(2), ReplicaProblem.Kind.UNFIT))));
         RaftStatus status = new RaftStatus(
                 SELF,
                 RoleName.LEADER,

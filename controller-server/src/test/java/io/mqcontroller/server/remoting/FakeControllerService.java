@@ -94,7 +94,9 @@ public final class FakeControllerService implements ControllerService {
                 Explanation.NONE,
                 Optional.empty(),
                 Optional.empty(),
-                SlaveLag.UNKNOWN);
+                SlaveLag.UNKNOWN,
+                List.of(),
+                "");
         return new GroupDetails(GROUP, 0, false, Explanation.NONE, List.of(ofMaster), Optional.empty());
     }
 

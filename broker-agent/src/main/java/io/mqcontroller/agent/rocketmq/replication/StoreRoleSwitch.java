@@ -49,6 +49,9 @@ public final class StoreRoleSwitch {
 
         /** Publishes the new role to name servers and clients. */
         void announce(int epoch, Optional<MasterRole> leading);
+
+        /** Takes the broker out of the name servers' routes, and fences it as before its first role. */
+        void withdraw();
     }
 
     public StoreRoleSwitch(DefaultMessageStore store, ConfirmedHaService replication, Broker broker) {
@@ -119,6 +122,21 @@ public final class StoreRoleSwitch {
         following = role;
         followHaAddress(role.masterHaAddress());
         broker.announce(role.epoch(), Optional.empty());
+    }
+
+    /** Ends the role permanently: the store neither replicates nor serves slaves any more. */
+    public void leaveGroup() throws InterruptedException {
+        leaveRole();
+        HAClient client = replication.getHAClient();
+        if (client != null) {
+            client.shutdown();
+        }
+        queues.leaveRole();
+        broker.replicateMetadataFrom(Optional.empty());
+        broker.withdraw();
+        broker.stopWriting();
+        store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
+        replication.destroyConnections();
     }
 
     /** Sets the address from which a slave replicates; an empty one is not known yet. */

@@ -52,6 +52,11 @@ final class RecordingBroker implements StoreRoleSwitch.Broker {
         step("announce " + (leading.isPresent() ? "master" : "slave") + " " + epoch);
     }
 
+    @Override
+    public void withdraw() {
+        step("withdraw");
+    }
+
     private void step(String name) {
         if (failing.filter(name::equals).isPresent()) {
             failing = Optional.empty();

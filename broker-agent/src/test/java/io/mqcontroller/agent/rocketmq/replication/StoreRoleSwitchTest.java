@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,21 @@ class StoreRoleSwitchTest extends StoreScenario {
         assertEquals(
                 List.of("stop writing as SYNC_MASTER", "metadata from replica-2 as SLAVE", "announce slave 2 as SLAVE"),
                 first.broker().takeSteps());
+    }
+
+    @Test
+    void replicasThatLeaveTheirGroupStopReplicating() throws Exception {
+        second.roles().leaveGroup();
+        first.roles().leaveGroup();
+
+        assertNull(second.roles().following());
+        assertEquals(
+                HAConnectionState.SHUTDOWN,
+                second.store().getHaService().getHAClient().getCurrentState());
+        assertEquals(
+                List.of("metadata from none as SYNC_MASTER", "withdraw as SYNC_MASTER", "stop writing as SYNC_MASTER"),
+                first.broker().takeSteps());
+        assertEquals(BrokerRole.SLAVE, first.store().getMessageStoreConfig().getBrokerRole());
     }
 
     @Test

@@ -1,0 +1,17 @@
+package io.mqcontroller.agent.simulation;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that all invariants hold in each kind of {@link Incident}, and that the group recovers. {@code -Dseeds=N} runs more. */
+class IncidentSimulationTest {
+    @ParameterizedTest
+    @EnumSource(Incident.Kind.class)
+    void theGroupStaysSafeAndRecovers(Incident.Kind kind) {
+        for (long seed = 1; seed <= Long.getLong("seeds", 12); seed++) {
+            Simulation simulation = Simulation.of(seed, Incident::plan);
+            simulation.faults().add(kind);
+            simulation.run();
+        }
+    }
+}

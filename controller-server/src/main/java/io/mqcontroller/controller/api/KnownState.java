@@ -1,0 +1,21 @@
+package io.mqcontroller.controller.api;
+
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.SyncStateSet;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Holds the newest state of its group that an agent has received from any leader.
+ *
+ * @param writesBlocked the agent has the master's role, but its broker is fenced
+ */
+public record KnownState(Optional<BrokerId> master, int masterEpoch, SyncStateSet syncStateSet, boolean writesBlocked) {
+    /** Of an agent that does not report this. */
+    public static final KnownState UNKNOWN = new KnownState(Optional.empty(), 0, SyncStateSet.EMPTY, false);
+
+    public KnownState {
+        Objects.requireNonNull(master, "master");
+        Objects.requireNonNull(syncStateSet, "syncStateSet");
+    }
+}

@@ -1,0 +1,60 @@
+package io.mqcontroller.agent.rocketmq.admission;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.runtime.ControllerAccess.User;
+import io.netty.channel.ChannelHandlerContext;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.remoting.exception.RemotingConnectException;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.junit.jupiter.api.Test;
+
+class CredentialsQuestionTest {
+    private static final GroupIdentity GROUP = new GroupIdentity("c", "a");
+
+    private interface Replica {
+        RemotingCommand respond(ChannelHandlerContext ctx, RemotingCommand request) throws Exception;
+    }
+
+    private static Answer ask(Replica replica) {
+        RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
+                CredentialsQuestionTest.class.getClassLoader(),
+                new Class<?>[] {RemotingClient.class},
+                (proxy, method, arguments) -> replica.respond(null, (RemotingCommand) arguments[1]));
+        return CredentialsQuestion.ask(client, GROUP, "replica");
+    }
+
+    private static NettyRequestProcessor agent(GroupIdentity group, User... users) {
+        return group.guard(new CredentialsQuestion(new BrokerCredentials(List.of(users))));
+    }
+
+    @Test
+    void anAgentTellsWhetherItHasCredentials() {
+        assertEquals(Answer.AUTHENTICATES, ask(agent(GROUP, new User("inner", "secret"))::processRequest));
+        assertEquals(Answer.CANNOT_AUTHENTICATE, ask(agent(GROUP)::processRequest));
+    }
+
+    /** The second response is that of RocketMQ 5.5.1 with authorization. */
+    @Test
+    void anOlderAgentCannotAuthenticate() {
+        for (int code : List.of(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, ResponseCode.NO_PERMISSION)) {
+            assertEquals(
+                    Answer.CANNOT_AUTHENTICATE,
+                    ask((ctx, request) -> RemotingCommand.createResponseCommand(code, null)));
+        }
+    }
+
+    @Test
+    void aClosedPortAndABrokerOfAnotherGroupTellNothing() {
+        assertEquals(Answer.NONE, ask(agent(new GroupIdentity("c", "b"))::processRequest));
+        assertEquals(Answer.NONE, ask((ctx, request) -> {
+            throw new RemotingConnectException("replica");
+        }));
+    }
+}

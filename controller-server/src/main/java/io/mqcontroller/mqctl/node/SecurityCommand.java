@@ -58,6 +58,7 @@ public final class SecurityCommand extends SessionCommand {
         SortedSet<String> withoutTls = new TreeSet<>();
         boolean unanswered = false;
         boolean rejected = false;
+        boolean unchecked = false;
         for (Answer answer : controllers.askEach(controllers.discover(), () -> ClientFrame.newBuilder()
                 .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
             if (!answer.isThere() || answer.frame().getStatus().getCode() != StatusCode.OK) {
@@ -79,6 +80,7 @@ public final class SecurityCommand extends SessionCommand {
                     reply.getDemand(),
                     "inForce",
                     reply.getInForce()));
+            unchecked |= reply.getUnchecked();
             withoutTls.addAll(reply.getWithoutTlsList());
             for (LackingRight one : reply.getLackingList()) {
                 if (OWN_REQUESTS.contains(one.getRequest())) {
@@ -113,10 +115,14 @@ public final class SecurityCommand extends SessionCommand {
             session().print(tellWithoutTls(report, withoutTls));
             return exitCode(withoutTls.isEmpty() && !unanswered);
         }
-        if (everybody.isEmpty()) {
-            report.line("nobody asked for anything without a right to it", Tone.GOOD);
-        } else {
+        if (unchecked) {
+            report.line(
+                    "a controller without users checks no requests; set initAuthenticationUser first", Tone.WARNING);
+        }
+        if (!everybody.isEmpty()) {
             report.table(lacking);
+        } else if (!unchecked) {
+            report.line("nobody asked for anything without a right to it", Tone.GOOD);
         }
         session().print(report);
         return exitCode(check.isEmpty() || everybody.isEmpty() && !unanswered);

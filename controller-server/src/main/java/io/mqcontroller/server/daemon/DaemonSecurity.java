@@ -96,9 +96,9 @@ final class DaemonSecurity {
     }
 
     /** How this process asks another controller as a tool does. */
-    Login login() throws IOException {
+    Login login() {
         return new Login(
-                tls.socketsToControllers(),
+                tls::socketsToControllers,
                 false,
                 config.access().operator().map(operator -> new Login.User(operator.name(), operator.secret())));
     }

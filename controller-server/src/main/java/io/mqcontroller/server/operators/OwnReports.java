@@ -53,6 +53,7 @@ final class OwnReports {
         SecurityReply.Builder reply = SecurityReply.newBuilder()
                 .setDemand(access.enforcement().demand().name().toLowerCase(Locale.ROOT))
                 .setInForce(access.enforcement().isInForce())
+                .setUnchecked(access.isOpen())
                 .setTlsOffered(tls.isOffered())
                 .setTlsDemanded(tls.isDemanded())
                 .addAllWithoutTls(access.plain().who());

@@ -333,6 +333,13 @@ class SecuredClusterTest {
     }
 
     @Test
+    void theCheckSaysThatAControllerWithoutUsersChecksNothing() throws Exception {
+        try (TestDaemons open = new TestDaemons(home, 1)) {
+            assertRun(0, "checks no requests", "security check --endpoints 127.0.0.1:" + open.ports.get(0));
+        }
+    }
+
+    @Test
     void theCheckOfAnOpenClusterDoesNotCountItsOwnRequests() throws Exception {
         try (TestDaemons open =
                 new TestDaemons(home, 1, "initAuthenticationUser={\"username\":\"alice\",\"password\":\"of-alice\"}")) {

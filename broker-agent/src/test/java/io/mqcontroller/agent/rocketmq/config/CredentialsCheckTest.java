@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the checks of a broker's credentials. */
+@Tag("stores")
 class CredentialsCheckTest {
     private static Properties withInner(String json) {
         Properties conf = new Properties();

@@ -60,22 +60,10 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     void serveAgentRequests(BrokerAgent agent, DamageReports damageReports, CredentialsQuestion credentials) {
         // One range at a time, so that clients keep the disk.
-        ExecutorService logReader = new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS),
-                BrokerAgent.daemons("mqagent-log-reader"));
+        ExecutorService logReader = reader("mqagent-log-reader");
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
         // Its own thread, because a switchover waits for these responses.
-        ExecutorService queueReader = new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS),
-                BrokerAgent.daemons("mqagent-queue-reader"));
+        ExecutorService queueReader = reader("mqagent-queue-reader");
         ReplicatedQueues queues = ReplicatedQueues.of(StoreInternals.innermost(broker.getMessageStore()));
         LogRanges log = new LogRanges(StoreInternals.innermost(broker.getMessageStore()));
         for (RemotingServer port : ports()) {
@@ -97,5 +85,10 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     private List<RemotingServer> ports() {
         return List.of(broker.getRemotingServer(), broker.getFastRemotingServer());
+    }
+
+    private static ExecutorService reader(String name) {
+        return new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS), BrokerAgent.daemons(name));
     }
 }

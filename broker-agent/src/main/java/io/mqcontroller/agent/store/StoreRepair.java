@@ -66,9 +66,7 @@ public final class StoreRepair {
             channel.force(true);
         }
         Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        FileSync.sync(file.getParent());
     }
 
     /** Where RocketMQ keeps the last but one content of a small file; the agent does the same for the identity. */

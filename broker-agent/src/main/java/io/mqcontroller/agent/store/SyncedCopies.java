@@ -2,7 +2,6 @@ package io.mqcontroller.agent.store;
 
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -51,9 +50,7 @@ public final class SyncedCopies {
             return false;
         }
         // Otherwise a power cut could bring an older intact content back, and the start would ignore the copy.
-        try (FileChannel original = FileChannel.open(file)) {
-            original.force(true);
-        }
+        FileSync.sync(file);
         StoreRepair.replace(copyOf(file), content);
         copied.put(file, modified);
         return true;

@@ -16,9 +16,9 @@ import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.remoting.BrokerAccess;
 import io.mqcontroller.server.remoting.BrokerRoutes;
 import io.mqcontroller.server.tls.ControllerTls;
+import io.mqcontroller.wire.Folders;
 import io.mqcontroller.wire.client.Login;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -207,9 +207,7 @@ final class DaemonSecurity {
                 Files.deleteIfExists(marker);
             }
             // Only the name of the file counts.
-            try (FileChannel directory = FileChannel.open(config.store())) {
-                directory.force(true);
-            }
+            Folders.sync(config.store());
             marked = inForce;
         } catch (IOException e) {
             if (markLog.admits()) {

@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.store.FileSync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -64,7 +64,7 @@ final class LogDirectories {
     /** Durable on return. */
     void markIncomplete(QueueId id) throws IOException {
         if (Files.deleteIfExists(mark(id))) {
-            sync(mark(id).getParent());
+            FileSync.sync(mark(id).getParent());
         }
     }
 
@@ -121,16 +121,10 @@ final class LogDirectories {
 
     private static void move(Path from, Path to) throws IOException {
         if (Files.exists(from)) {
-            sync(from);
+            FileSync.sync(from);
             Files.createDirectories(to.getParent());
             Files.move(from, to);
-            sync(to.getParent());
-        }
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
+            FileSync.sync(to.getParent());
         }
     }
 

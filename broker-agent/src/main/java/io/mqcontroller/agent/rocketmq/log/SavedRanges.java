@@ -1,11 +1,10 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.store.FileSync;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -94,15 +93,15 @@ public final class SavedRanges {
         }
         try {
             content.writeTo(incomplete);
-            sync(incomplete);
+            FileSync.sync(incomplete);
             Files.move(incomplete, complete);
         } finally {
             if (Files.exists(incomplete)) {
                 remove(incomplete);
             }
         }
-        sync(folder);
-        sync(folder.getParent());
+        FileSync.sync(folder);
+        FileSync.sync(folder.getParent());
         return complete;
     }
 
@@ -117,7 +116,7 @@ public final class SavedRanges {
         } catch (IOException | UnsupportedOperationException noLink) {
             return false;
         }
-        sync(link);
+        FileSync.sync(link);
         return true;
     }
 
@@ -128,12 +127,6 @@ public final class SavedRanges {
                 out.write(log.read(offset, (int) Math.min(PIECE_BYTES, end - offset)));
             }
             out.getFD().sync();
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 

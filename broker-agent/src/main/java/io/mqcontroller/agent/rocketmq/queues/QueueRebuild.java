@@ -1,12 +1,12 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.store.FileSync;
 import java.io.BufferedInputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -62,7 +62,7 @@ final class QueueRebuild {
     void run(Path draft) throws IOException {
         finish();
         Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
-        syncDirectory();
+        FileSync.sync(plan.getParent());
         finish();
     }
 
@@ -83,7 +83,7 @@ final class QueueRebuild {
             }
         }
         Files.delete(plan);
-        syncDirectory();
+        FileSync.sync(plan.getParent());
     }
 
     private void rebuild(DataInput in) throws IOException {
@@ -160,12 +160,6 @@ final class QueueRebuild {
     private void requireRunning() throws IOException {
         if (store.isShutdown()) {
             throw new IOException("the store is closing; the rebuild continues after the next start");
-        }
-    }
-
-    private void syncDirectory() throws IOException {
-        try (FileChannel directory = FileChannel.open(plan.getParent())) {
-            directory.force(true);
         }
     }
 }

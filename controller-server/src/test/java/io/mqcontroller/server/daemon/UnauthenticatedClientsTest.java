@@ -3,6 +3,7 @@ package io.mqcontroller.server.daemon;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.raft.simulation.LongProperty;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ class UnauthenticatedClientsTest {
                         System.getProperty("java.class.path"),
                         UnauthenticatedClientsProgram.class.getName(),
                         folder.toString(),
-                        System.getProperty("seed", "1"),
+                        Long.toString(LongProperty.SEED.orElse(1)),
                         System.getProperty("rounds", "1"))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

@@ -28,7 +28,7 @@ public record AccessSettings(
     /** Whether requests without the right to them are refused. */
     public enum Demand {
         FALSE,
-        /** As soon as no living replica would be refused. */
+        /** Except for those of registered replicas during a grace period. */
         TRUE,
         /** At once. */
         FORCE

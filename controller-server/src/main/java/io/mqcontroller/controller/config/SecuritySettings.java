@@ -88,8 +88,8 @@ final class SecuritySettings {
             "authenticationEnabled",
             ValueType.oneOf(AccessSettings.Demand.class),
             "false",
-            "Whether who has no right to a request is refused. false: he is served, and counted. true: refused, as soon as no"
-                    + " living replica would be. force: at once.");
+            "Whether to reject unauthorized requests. false: they are served and counted. true: rejected, except for those of"
+                    + " registered replicas during a grace period of up to 30 minutes. force: rejected without a grace period.");
     static final Setting<Credentials> BROKERS = Setting.secret(
             "innerClientAuthenticationCredentials",
             ValueType.credentials("accessKey", "secretKey"),

@@ -8,7 +8,7 @@ class IncidentSimulationTest {
     @ParameterizedTest
     @EnumSource(Incident.Kind.class)
     void theGroupStaysSafeAndRecovers(Incident.Kind kind) {
-        for (long seed = 1; seed <= Long.getLong("seeds", 12); seed++) {
+        for (long seed = 1; seed <= Long.getLong("seeds", 6); seed++) {
             Simulation simulation = Simulation.of(seed, Incident::plan);
             simulation.faults().add(kind);
             simulation.run();

@@ -188,10 +188,10 @@ public final class Elections implements LeaderTask {
     /** The election that a group that had a master needs now; empty while its master restarts, or its record is in doubt. */
     Optional<Decision<Election>> decide(BrokerGroup group) {
         GroupSoftState state = softState(group.key());
-        if (state.isDisputed(group)) {
+        LivenessView live = viewOf(group);
+        if (state.isDisputed(group) || !live.isMasterAlive(group) && awaitsFirstWitness(group, live)) {
             return Optional.empty();
         }
-        LivenessView live = viewOf(group);
         // The mark tells of a restart that an earlier leader has seen.
         if (state.awaitsRanking(group)
                 || group.masterReplica()
@@ -209,6 +209,13 @@ public final class Elections implements LeaderTask {
         return Optional.of(state.heirOf(group)
                 .map(heir -> ElectMaster.handedOver(group, live, policy, heir))
                 .orElseGet(() -> ElectMaster.byNeed(group, live, policy)));
+    }
+
+    /** Whether an agent is presumed alive, but no heartbeat has checked the record yet: this store may have been rolled back. */
+    private static boolean awaitsFirstWitness(BrokerGroup group, LivenessView live) {
+        return live.reports().values().stream().allMatch(report -> report.silentMs() < 0)
+                && group.replicas().values().stream()
+                        .anyMatch(replica -> replica.agent() && live.isAlive(replica.id()));
     }
 
     /** Whether the group needs another master than the recorded one, now or when its lease has run out. */

@@ -156,6 +156,8 @@ export class Detail {
       facts(
         [text('detail.heartbeat'), replica.silentMs >= 0 ? lastHeard(replica) : ''],
         [text('detail.timeout'), replica.timeoutMs ? duration(replica.timeoutMs) : ''],
+        [text('detail.log-begin'), replica.minOffset >= 0 ? count(replica.minOffset) : ''],
+        [text('detail.lacks-backlog'), replica.lacksBacklog ? text('detail.yes') : ''],
         [text('detail.log-end'), replica.maxOffset >= 0
           ? text('detail.with-epoch', { what: count(replica.maxOffset), epoch: replica.lastEpoch })
           : ''],

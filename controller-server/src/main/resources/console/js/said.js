@@ -31,11 +31,13 @@ export const SAID = {
     "FORESEE_FIRST_ELECTION": "所有副本都已在运行：查看现在选主会丢失什么。",
     "REMOVE_REPLICA": "仅当该副本永久丢失时：将其移除，或在原处启动一个空的 Broker。",
     "EXPECT_ONE_REPLICA": "该组本来就只有一个副本：声明之后不再视为问题。",
+    "ELECT_WITH_LOSS": "仅当拥有全部消息的副本都永久丢失时：选出日志最长的存活副本。",
     "ALLOW_UNCLEAN_ELECTION": "仅当拥有全部消息的副本都永久丢失时：允许选出其他副本。",
     "FORBID_UNCLEAN_ELECTION": "该组有了 Master 之后，立即恢复禁止。",
     "STOP_COPY": "停止被拒绝的 Broker，并保留它的存储：其中可能有任何副本都没有的消息。",
     "REMOVE_GROUP": "仅当不再需要该组时：将其移除。",
     "REMOVE_REPLICA_RISK": "只有该副本才有的数据会被放弃；它不会再以原来的 ID 回来。",
+    "ELECT_WITH_LOSS_RISK": "新 Master 缺少的已确认消息会丢失。",
     "ALLOW_UNCLEAN_ELECTION_RISK": "新 Master 缺少的已确认消息会丢失。此设置对所有组生效。",
     "REMOVE_GROUP_RISK": "Controller 会永久忘记该组。",
 

@@ -134,6 +134,8 @@ export const TEXTS = {
   "detail.ago": { "en": "{time} ago", "zh": "{time}前" },
   "detail.ago-through": { "en": "{time} ago, through {nodes}", "zh": "{time}前，经由 {nodes}" },
   "detail.timeout": { "en": "Counts as dead after", "zh": "判定失联的时限" },
+  "detail.log-begin": { "en": "Log begins at", "zh": "日志起点" },
+  "detail.lacks-backlog": { "en": "Lacks unconsumed messages", "zh": "缺少未消费的消息" },
   "detail.log-end": { "en": "Log ends at", "zh": "日志末尾" },
   "detail.behind": { "en": "Behind", "zh": "落后" },
   "detail.messages": { "en": "{n} messages", "zh": "{n} 条消息" },

@@ -311,7 +311,7 @@ public final class AgentCore {
     private void onGroup(Requests.Sent sent, GroupView view) {
         if (sent.content() instanceof ControllerRequest.Register && shared.state != AgentState.REJECTED) {
             boolean first = registration.onRegistered(view);
-            roles.start(registration.epochOfLastLife(), view.masterEpoch());
+            roles.start(registration.epochOfLastLife());
             onView(view);
             if (first) {
                 periodicRequests.onRegistered();

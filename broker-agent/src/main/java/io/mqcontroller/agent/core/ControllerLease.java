@@ -21,6 +21,11 @@ final class ControllerLease {
         askedMs = Math.max(askedMs, grantAskedMs);
     }
 
+    /** Whether there has been one under the present epoch, even if it has run out. */
+    boolean wasGranted() {
+        return epoch == shared.roleEpoch;
+    }
+
     /** {@link WriteFencing#FENCED}: there is none. */
     long untilMs() {
         return epoch == shared.roleEpoch ? untilMs : WriteFencing.FENCED;

@@ -171,7 +171,7 @@ final class Heartbeats implements AgentTask {
     }
 
     private PromotionReport promotion() {
-        return new PromotionReport(shared.isMaster() && shared.nowMs < promises.untilMs(), roles.noWritesSinceEpoch());
+        return new PromotionReport(shared.isMaster() && shared.nowMs < promises.untilMs());
     }
 
     /** The report on a hand-over. It names the successor only together with the resignation. */

@@ -25,9 +25,6 @@ final class RoleSwitch implements AgentTask {
     private int epochOfLastLife = SharedState.NO_EPOCH;
     private String followed = "";
 
-    /** The newest masterEpoch under which this replica may have accepted writes, in this process or an earlier one. */
-    private int lastWritableEpoch = SharedState.NO_EPOCH;
-
     private record Attempt(long number, int masterEpoch, boolean toMaster, String haAddress, long beganMs) {}
 
     RoleSwitch(SharedState shared) {
@@ -38,11 +35,9 @@ final class RoleSwitch implements AgentTask {
      * Takes in a registration.
      *
      * @param lastLife a role as master up to this epoch belongs to an earlier life of the process
-     * @param registeredEpoch the group's masterEpoch at registration
      */
-    void start(int lastLife, int registeredEpoch) {
+    void start(int lastLife) {
         epochOfLastLife = lastLife;
-        lastWritableEpoch = Math.max(lastWritableEpoch, registeredEpoch);
     }
 
     /**
@@ -91,11 +86,6 @@ final class RoleSwitch implements AgentTask {
     /** Whether this replica asks not to be elected now. A replica that was elected regardless tries to switch. */
     boolean declinesElections() {
         return (hung || history.backsOff(shared.nowMs)) && !isElected();
-    }
-
-    /** See {@link PromotionReport#noWritesSinceEpoch}. */
-    int noWritesSinceEpoch() {
-        return shared.resigns() && lastWritableEpoch < shared.resignedEpoch ? lastWritableEpoch + 1 : 0;
     }
 
     @Override
@@ -203,9 +193,6 @@ final class RoleSwitch implements AgentTask {
 
     private void settle() {
         shared.roleEpoch = attempt.masterEpoch;
-        if (attempt.toMaster) {
-            lastWritableEpoch = Math.max(lastWritableEpoch, attempt.masterEpoch);
-        }
         followed = attempt.haAddress;
         shared.complain("");
         shared.become(

@@ -163,14 +163,13 @@ public final class ControllerCodec {
                 .setMasterGone(heartbeat.masterGone())
                 .setKnown(known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked()))
                 .setPromotion(PromotionReport.newBuilder()
-                        .setWaiting(heartbeat.promotion().waiting())
-                        .setNoWritesSinceEpoch(heartbeat.promotion().noWritesSinceEpoch()))
+                        .setWaiting(heartbeat.promotion().waiting()))
                 .setCandidacy(candidacy())
                 .build();
     }
 
     private Candidacy.Builder candidacy() {
-        Candidacy.Builder candidacy = Candidacy.newBuilder();
+        Candidacy.Builder candidacy = Candidacy.newBuilder().setAwaitsLease(true);
         replica.logExtent().ifPresent(log -> candidacy
                 .setMinOffset(log.minOffset())
                 .setDurableOffset(log.durableOffset())

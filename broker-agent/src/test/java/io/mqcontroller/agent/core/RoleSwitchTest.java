@@ -113,20 +113,6 @@ class RoleSwitchTest {
     }
 
     @Test
-    void aResignationTellsSinceWhenNoWriteWasAccepted() {
-        agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
-        failThrice();
-        assertEquals(new PromotionReport(false, 5), agent.heartbeat().promotion());
-        agent.push(view(1, 6, 9, 1)).done().push(view(1, 7, 10, 1));
-        failThrice();
-        assertEquals(new PromotionReport(false, 7), agent.heartbeat().promotion(), "it was master under epoch 6");
-        agent.push(view(1, 8, 11, 1)).done().on(new AgentEvent.PermitRevoked(8));
-        ControllerRequest.Heartbeat afterWrites = agent.heartbeat();
-        assertTrue(afterWrites.resigns());
-        assertEquals(PromotionReport.NONE, afterWrites.promotion());
-    }
-
-    @Test
     void aMasterThatIsBoundByAPromiseReportsThatItWaits() {
         agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).done();
         assertFalse(agent.isWritable());
@@ -161,7 +147,6 @@ class RoleSwitchTest {
         agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
         long attempt = agent.switchAttempt();
         assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.resigns()) / 1_000);
-        assertEquals(5, agent.heartbeat().promotion().noWritesSinceEpoch());
         assertTrue(agent.heartbeat().unfit().contains("has not finished within 30 s"));
         agent.on(new AgentEvent.SwitchDone(attempt)).is(AgentState.FENCED);
         assertFalse(agent.isWritable());

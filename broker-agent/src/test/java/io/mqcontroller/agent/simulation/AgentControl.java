@@ -11,6 +11,7 @@ import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
+import io.mqcontroller.controller.state.Candidacy;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -30,6 +31,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     private int permitEpoch;
     private long permitUntilMs = LONG_AGO;
     private int revokedEpoch;
+    private int lastMasterEpoch;
     private long pauses;
     private boolean paused;
     private final SortedMap<Long, Connection> connections = new TreeMap<>();
@@ -101,6 +103,9 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
             action.executeWith(this);
         }
         stepping = false;
+        if (agent.status().state() == AgentState.MASTER) {
+            lastMasterEpoch = agent.status().roleEpoch();
+        }
         if (agent.status().state() == AgentState.STOPPED) {
             return;
         }
@@ -140,6 +145,11 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         @Override
         public boolean isAgent() {
             return true;
+        }
+
+        @Override
+        public Candidacy candidacy() {
+            return broker.candidacy();
         }
 
         @Override
@@ -206,7 +216,9 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
             if (heartbeat.resigns()) {
                 simulation.count(Counter.RESIGNED);
             }
-            if (heartbeat.promotion().noWritesSinceEpoch() > 0) {
+            if (heartbeat.resigns()
+                    && heartbeat.roleEpoch() > lastMasterEpoch
+                    && heartbeat.roleEpoch() == heartbeat.knownMasterEpoch()) {
                 simulation
                         .invariants()
                         .onPromotionFailed(broker, broker.life(), heartbeat.roleEpoch(), simulation.virtualMs());

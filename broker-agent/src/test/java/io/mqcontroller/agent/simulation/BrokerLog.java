@@ -18,6 +18,7 @@ final class BrokerLog {
     private final List<Long> messages = new ArrayList<>();
     private List<Start> epochs = List.of();
     private int begin;
+    private int flushed;
     private final SimQueue queue;
     private final SavedMessages saved = new SavedMessages();
     private boolean foreign;
@@ -59,6 +60,15 @@ final class BrokerLog {
     /** The first offset that exists. */
     int begin() {
         return begin;
+    }
+
+    /** Up to here no crash loses anything. */
+    int flushed() {
+        return flushed;
+    }
+
+    void flush() {
+        flushed = size();
     }
 
     /** Where it ends. */
@@ -215,6 +225,7 @@ final class BrokerLog {
             messages.clear();
             begin = 0;
         }
+        flushed = Math.min(flushed, size());
     }
 
     /** Now it is the beginning of its master's. */
@@ -246,6 +257,7 @@ final class BrokerLog {
         queue.delete();
         messages.clear();
         begin = 0;
+        flushed = 0;
         epochs = List.of();
     }
 }

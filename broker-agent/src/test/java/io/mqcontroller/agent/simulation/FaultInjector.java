@@ -52,6 +52,10 @@ final class FaultInjector {
         new Incident(simulation, chance.split()).schedule(kind);
     }
 
+    void addStoreLoss(StoreLosses.Kind kind) {
+        new StoreLosses(simulation, this, chance.split()).begin(kind);
+    }
+
     private List<Runnable> corners() {
         return List.of(this::corner, this::decapitate, this::silence, this::strand, this::divide, this::freeze);
     }
@@ -370,7 +374,7 @@ final class FaultInjector {
         }
     }
 
-    private void switchOver(SimBroker target, long limitMs, long maxLag) {
+    void switchOver(SimBroker target, long limitMs, long maxLag) {
         simulation.controllers().stream()
                 .filter(SimController::isReadyLeader)
                 .filter(leader -> target.brokerId() > 0)
@@ -429,7 +433,7 @@ final class FaultInjector {
         cut(victim, from, there, back, lastingUs());
     }
 
-    private void cut(SimProcess victim, List<SimProcess> from, boolean there, boolean back, long forUs) {
+    void cut(SimProcess victim, List<SimProcess> from, boolean there, boolean back, long forUs) {
         simulation.count(Counter.CUTS);
         simulation.note(
                 victim.name,

@@ -10,9 +10,11 @@ import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.LeaseSettings;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -231,15 +233,23 @@ enum Mutant {
             return Plan.draw(chance).withSwitchOversEvery(500);
         }
     },
-    SET_RESTORED_AFTER_WRITES {
+    WRITES_BEFORE_ITS_FIRST_LEASE(PermitMutants::writesBeforeTheFirstLease),
+    ROLLED_BACK_STORE_IS_TRUSTED {
         @Override
-        int noWritesSinceEpoch(ControllerRequest.Heartbeat heartbeat) {
-            return heartbeat.resigns() ? 1 : 0;
+        Candidacy candidacy(Candidacy said) {
+            return new Candidacy(said.minOffset(), 0, said.backlogOffset(), said.tailKept(), said.awaitsLease());
         }
-
+    },
+    FIRST_TO_RETURN_IS_ELECTED {
         @Override
-        Plan plan(Chance chance) {
-            return Plan.draw(chance).withPromotionsFailingEvery(4_000);
+        ControllerSettings controllerSettings(ControllerSettings sound) {
+            return sound.withLiveness(sound.liveness().withRestartWaitMs(0));
+        }
+    },
+    BEGINNING_OF_THE_LOG_IS_IGNORED {
+        @Override
+        Candidacy candidacy(Candidacy said) {
+            return new Candidacy(-1, said.durableOffset(), -1, said.tailKept(), said.awaitsLease());
         }
     },
     ELECTED_AGAIN_WITHOUT_BACKOFF {
@@ -363,6 +373,12 @@ enum Mutant {
             EQUAL_EPOCHS_PROVE_A_COMMON_HISTORY,
             TRUNCATES_WHAT_IT_COULD_NOT_SAVE);
 
+    private static final Map<Mutant, StoreLosses.Kind> STORE_LOSSES = Map.of(
+            WRITES_BEFORE_ITS_FIRST_LEASE, StoreLosses.Kind.SUCCESSOR_UNHEARD,
+            ROLLED_BACK_STORE_IS_TRUSTED, StoreLosses.Kind.ROLLED_BACK,
+            FIRST_TO_RETURN_IS_ELECTED, StoreLosses.Kind.TAIL_LOST,
+            BEGINNING_OF_THE_LOG_IS_IGNORED, StoreLosses.Kind.BEGINNING_DELETED);
+
     private final transient Supplier<AgentInterference> interference;
 
     /** The incident in which it shows; null: random faults find it. */
@@ -388,6 +404,9 @@ enum Mutant {
 
     /** What it takes to see it, beside the seed. */
     Plan plan(Chance chance) {
+        if (STORE_LOSSES.containsKey(this)) {
+            return StoreLosses.plan();
+        }
         if (LIFECYCLE.contains(this)) {
             return Lifecycle.plan(chance);
         }
@@ -404,6 +423,9 @@ enum Mutant {
 
     /** Schedules faults that the plan would hardly ever draw. */
     void addFaults(FaultInjector faults) {
+        if (STORE_LOSSES.containsKey(this)) {
+            faults.addStoreLoss(STORE_LOSSES.get(this));
+        }
         if (LIFECYCLE.contains(this)) {
             faults.addLifecycle();
         } else if (incident != null) {
@@ -454,9 +476,9 @@ enum Mutant {
         return heartbeat.resigns();
     }
 
-    /** Since which epoch the leader believes that the sender has accepted no write. */
-    int noWritesSinceEpoch(ControllerRequest.Heartbeat heartbeat) {
-        return heartbeat.promotion().noWritesSinceEpoch();
+    /** What the leader takes an agent to report for elections. */
+    Candidacy candidacy(Candidacy said) {
+        return said;
     }
 
     boolean forgetsPermitAtAck() {

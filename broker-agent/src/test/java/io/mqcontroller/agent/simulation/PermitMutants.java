@@ -98,6 +98,20 @@ final class PermitMutants {
         };
     }
 
+    /** A new master, which is alone in its set, takes writes as soon as its broker has switched. */
+    static AgentInterference writesBeforeTheFirstLease() {
+        return new AgentInterference() {
+            @Override
+            List<AgentAction> step(AgentCore agent, long nowMs, AgentEvent event) {
+                List<AgentAction> actions = new ArrayList<>(super.step(agent, nowMs, event));
+                if (event instanceof AgentEvent.SwitchDone && agent.status().state() == AgentState.MASTER) {
+                    actions.add(new AgentAction.AllowWrites(agent.status().roleEpoch(), nowMs + 1_000));
+                }
+                return actions;
+            }
+        };
+    }
+
     /** A master that does not answer counts as stopped. */
     static AgentInterference promiseEndedBySilence() {
         return new AgentInterference() {

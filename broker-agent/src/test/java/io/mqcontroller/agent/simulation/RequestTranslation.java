@@ -42,14 +42,20 @@ final class RequestTranslation {
     private final GroupKey group;
     private final ConnectionId connection;
     private final boolean byAgent;
+    private final Candidacy candidacy;
     private final Mutant mutant;
 
     RequestTranslation(
-            ControllerService service, GroupKey group, ConnectionId connection, boolean byAgent, Mutant mutant) {
+            ControllerService service,
+            GroupKey group,
+            ConnectionId connection,
+            SimController.Agent sender,
+            Mutant mutant) {
         this.service = service;
         this.group = group;
         this.connection = connection;
-        this.byAgent = byAgent;
+        byAgent = sender.isAgent();
+        candidacy = mutant.candidacy(sender.candidacy());
         this.mutant = mutant;
     }
 
@@ -128,8 +134,8 @@ final class RequestTranslation {
                 handOver(h.handOver()),
                 h.registeredMs(),
                 h.masterGone(),
-                new PromotionReport(h.promotion().waiting(), mutant.noWritesSinceEpoch(h)),
-                Candidacy.UNKNOWN,
+                new PromotionReport(h.promotion().waiting()),
+                candidacy,
                 mutant.checksRecordedSet() ? known(h) : KnownState.UNKNOWN,
                 connection);
     }

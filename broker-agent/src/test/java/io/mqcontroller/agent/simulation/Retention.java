@@ -8,6 +8,10 @@ final class Retention {
         expiredUntil = Math.max(expiredUntil, until);
     }
 
+    int expiredUntil() {
+        return expiredUntil;
+    }
+
     boolean hasExpired(int offset) {
         return offset < expiredUntil;
     }

@@ -7,6 +7,7 @@ import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.simulation.invariant.Broker;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.function.Consumer;
 
 /** A simulated broker, on the level of messages: its store, its role, and how that changes. */
 final class SimBroker extends SimProcess implements Broker {
+    private static final long FLUSH_EVERY_US = 2_000_000;
+
     private final GroupKey group;
     private final AgentSettings settings;
     private final BrokerLog log;
@@ -30,6 +33,7 @@ final class SimBroker extends SimProcess implements Broker {
     private String unfit = "";
     private boolean epochsMistaken;
     private boolean promotionsFail;
+    private boolean tailKept;
 
     // The fields from here on belong to one life of the process.
     private BrokerControl control;
@@ -119,6 +123,14 @@ final class SimBroker extends SimProcess implements Broker {
             control = new RocketMqControl(this, settings);
         }
         control.begin();
+        flushLater();
+    }
+
+    private void flushLater() {
+        after(FLUSH_EVERY_US, () -> {
+            log.flush();
+            flushLater();
+        });
     }
 
     @Override
@@ -129,14 +141,22 @@ final class SimBroker extends SimProcess implements Broker {
         }
         writes.abandon();
         simulation.count(Counter.CRASHES);
+        // Every other broker knows when it has lost nothing, as after a graceful stop or with SYNC_FLUSH.
+        tailKept = settings.priority() % 2 == 0;
         if (chance.permille(simulation.plan().lossyPermille()) && !simulation.isHealed()) {
             int size = log.size();
-            int kept = (int) chance.between(Math.max(log.begin(), size - 20), size);
+            int kept = (int) chance.between(Math.max(Math.max(log.begin(), log.flushed()), size - 20), size);
             simulation.count(Counter.LOSSY_CRASHES);
             simulation.note(name, "loses its log from " + kept + " on, of " + size);
-            log.truncateTo(kept);
+            loseTail(kept);
             simulation.invariants().onLogLost(this, size);
         }
+    }
+
+    /** The machine has lost what was not flushed, from this offset on. */
+    void loseTail(int kept) {
+        tailKept = false;
+        log.truncateTo(kept);
     }
 
     @Override
@@ -343,6 +363,12 @@ final class SimBroker extends SimProcess implements Broker {
                 wantedRule,
                 unfit,
                 isMaster() ? replication.progress() : List.of());
+    }
+
+    /** As its agent tells the leader. No client consumes anything, so all that has not expired is backlog. */
+    Candidacy candidacy() {
+        return new Candidacy(
+                log.begin(), log.flushed(), Math.max(log.begin(), retention.expiredUntil()), tailKept, true);
     }
 
     AckRule wantedRule() {

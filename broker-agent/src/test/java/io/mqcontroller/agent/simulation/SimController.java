@@ -12,6 +12,7 @@ import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
+import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.loop.LoopService;
@@ -21,6 +22,7 @@ import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
@@ -81,6 +83,10 @@ final class SimController extends SimProcess
         /** Whether an agent speaks, and not RocketMQ's own replicas manager. */
         boolean isAgent();
 
+        default Candidacy candidacy() {
+            return Candidacy.UNKNOWN;
+        }
+
         void greeted(boolean leads, String leader);
 
         void answered(long request, ControllerAnswer answer);
@@ -118,7 +124,11 @@ final class SimController extends SimProcess
                 : LeaseSettings.DEFAULT;
         raft = new RaftCore(raftSettings, disk.recover(), chance.forCore());
         loop = new ControllerCore(
-                simulation.mutant().controllerSettings(ControllerSettings.DEFAULT.withLease(lease)),
+                simulation
+                        .mutant()
+                        .controllerSettings(ControllerSettings.DEFAULT
+                                .withLease(lease)
+                                .withLiveness(LivenessSettings.DEFAULT.withRestartWaitMs(StoreLosses.WAIT_MS))),
                 this,
                 simulation.mutant().electsFromOutside() || simulation.plan().unclean()
                         ? new UncleanPolicy()
@@ -434,7 +444,7 @@ final class SimController extends SimProcess
             return;
         }
         Consumer<ControllerAnswer> answer = value -> link.send(this, () -> agent.answered(request, value));
-        new RequestTranslation(service, group, new ConnectionId(number), agent.isAgent(), simulation.mutant())
+        new RequestTranslation(service, group, new ConnectionId(number), agent, simulation.mutant())
                 .serve(content, answer);
     }
 

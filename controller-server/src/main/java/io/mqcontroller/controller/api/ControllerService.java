@@ -185,13 +185,20 @@ public interface ControllerService {
     /**
      * @param requester empty when the caller names no replica
      * @param designate whether only {@code requester} may be elected
+     * @param mayLose whether the designated replica may win although it lacks messages
      */
-    record ElectMaster(GroupRef group, Optional<BrokerId> requester, boolean designate) {}
+    record ElectMaster(GroupRef group, Optional<BrokerId> requester, boolean designate, boolean mayLose) {
+        /** An election that allows no loss. */
+        public ElectMaster(GroupRef group, Optional<BrokerId> requester, boolean designate) {
+            this(group, requester, designate, false);
+        }
+    }
 
     /**
      * @param limitMs for which the master may pause writes; then it goes on, and nothing has changed
      * @param maxLagBytes that the replica may lack when it begins
-     * @param mayLose elect it at once if the master can't hand over, and lose what it does not have
+     * @param mayLose elect it at once if the master can't hand over, and lose what it does not have; also allows a replica
+     *     that lacks unconsumed messages
      */
     record SwitchOver(GroupRef group, BrokerId to, long limitMs, long maxLagBytes, boolean mayLose) {
         public static final long DEFAULT_LIMIT_MS = 3_000;

@@ -49,6 +49,7 @@ public record GroupDetails(
      * @param lag how far it is behind, by all that is known
      * @param rejectedCopies addresses of other brokers that run with its identity
      * @param unfit why its agent reports it unfit, or ""
+     * @param lacksBacklog whether its log begins after unconsumed messages that another member has
      */
     public record OfReplica(
             Replica replica,
@@ -63,7 +64,8 @@ public record GroupDetails(
             Optional<AgentStatus.Slave> asSlave,
             SlaveLag lag,
             List<String> rejectedCopies,
-            String unfit) {
+            String unfit,
+            boolean lacksBacklog) {
         public OfReplica {
             Objects.requireNonNull(replica, "replica");
             Objects.requireNonNull(report, "report");

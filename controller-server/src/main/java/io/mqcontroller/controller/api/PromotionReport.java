@@ -4,10 +4,8 @@ package io.mqcontroller.controller.api;
  * Tells how far an agent is with a master's role that is recorded for its replica.
  *
  * @param waiting it is master, but a promise to the previous master keeps it from accepting writes yet
- * @param noWritesSinceEpoch only with a resignation: it has accepted no write under this masterEpoch or a later one; 0: it
- *     may have
  */
-public record PromotionReport(boolean waiting, int noWritesSinceEpoch) {
+public record PromotionReport(boolean waiting) {
     /** The report of an agent that has nothing to tell, or does not know this report. */
-    public static final PromotionReport NONE = new PromotionReport(false, 0);
+    public static final PromotionReport NONE = new PromotionReport(false);
 }

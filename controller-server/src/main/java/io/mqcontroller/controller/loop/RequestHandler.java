@@ -265,7 +265,7 @@ final class RequestHandler {
         if (request.mayLose()) {
             electionRequests.elect(
                     group,
-                    new ControllerService.ElectMaster(request.group(), Optional.of(request.to()), true),
+                    new ControllerService.ElectMaster(request.group(), Optional.of(request.to()), true, true),
                     switchOvers.afterPromotion(answer));
         } else {
             switchOvers.refuse(

@@ -79,7 +79,8 @@ public final class ElectionRequests {
         } else if (request.asked.designate()) {
             carryOut(
                     group,
-                    ElectMaster.ordered(group, viewOf(group), elections.policy(), requester.get(), false),
+                    ElectMaster.ordered(
+                            group, viewOf(group), elections.policy(), requester.get(), request.asked.mayLose()),
                     request);
         } else if (!group.has(requester.get())) {
             refuse(

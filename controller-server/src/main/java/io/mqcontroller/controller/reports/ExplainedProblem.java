@@ -51,6 +51,7 @@ public record ExplainedProblem(
         FORESEE_FIRST_ELECTION,
         REMOVE_REPLICA,
         EXPECT_ONE_REPLICA,
+        ELECT_WITH_LOSS,
         ALLOW_UNCLEAN_ELECTION,
         FORBID_UNCLEAN_ELECTION,
         REMOVE_GROUP,

@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.SlaveLag;
+import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -144,7 +145,8 @@ public final class GroupInspection {
                     asSlave,
                     group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs()),
                     problems.copiesOf(key),
-                    agents.unfit(key)));
+                    agents.unfit(key),
+                    new Candidates(group, live).lacksBacklog(id)));
         }
         return new GroupDetails(
                 group,

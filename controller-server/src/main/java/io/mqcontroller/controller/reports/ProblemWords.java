@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.GroupProblem;
+import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.reports.ExplainedProblem.Kind;
 import io.mqcontroller.controller.reports.ExplainedProblem.Mentioned;
 import io.mqcontroller.controller.reports.ExplainedProblem.Step;
@@ -9,6 +10,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ReplicaReport;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -203,6 +205,17 @@ final class ProblemWords {
     }
 
     private void afterLossOfAll(List<Step> steps) {
+        Candidates candidates = new Candidates(group, problem.live());
+        group.replicas().keySet().stream()
+                .filter(id -> problem.live().of(id).mayBeMaster()
+                        && problem.live().of(id).maxOffset() >= 0)
+                .max(Comparator.comparingLong(id -> problem.live().of(id).maxOffset()))
+                .filter(id -> !candidates.isClean(id))
+                .ifPresent(id -> steps.add(new Step(
+                        Kind.ELECT_WITH_LOSS,
+                        "Only if the replicas that have everything are lost permanently: elect the longest log.",
+                        "mqctl group elect " + name + " --to " + id + " --may-lose --yes",
+                        "Acknowledged messages that the new master lacks are lost.")));
         boolean othersLive = group.replicas().keySet().stream()
                 .anyMatch(id -> !group.syncStateSet().contains(id)
                         && problem.live().of(id).mayBeMaster());

@@ -15,6 +15,7 @@ import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -112,11 +113,24 @@ public final class GroupCommand extends CommandGroup {
         @Option(names = "--dry-run", description = "Only say what would happen.")
         private boolean dryRun;
 
-        @Option(names = "--yes", description = "Do it although a master that is alive loses its role.")
+        @Option(
+                names = "--may-lose",
+                description = "With --to: also a replica that lacks messages, which are lost then. Needs --yes.")
+        private boolean mayLose;
+
+        @Option(
+                names = "--yes",
+                description = "Do it although a master that is alive loses its role, or with --may-lose.")
         private boolean yes;
 
         @Override
         public Integer call() throws CallException {
+            if (mayLose && (target == 0 || !yes && !dryRun)) {
+                throw new CallException(
+                        ExitCode.USAGE,
+                        "--may-lose gives up the acknowledged messages that the new master lacks: name it with --to, and"
+                                + " give --yes if that is meant");
+            }
             Controllers controllers = session().controllers();
             GroupDetails before = Groups.named(controllers, name);
             boolean replaces = target != 0
@@ -145,7 +159,8 @@ public final class GroupCommand extends CommandGroup {
                                             .setElectMaster(ElectMasterRequest.newBuilder()
                                                     .setGroup(before.getGroup())
                                                     .setBrokerId(target)
-                                                    .setDesignate(target != 0)))
+                                                    .setDesignate(target != 0)
+                                                    .setMayLose(mayLose)))
                                     .getElectMaster());
             session()
                     .print(report(
@@ -171,21 +186,32 @@ public final class GroupCommand extends CommandGroup {
                             + masterEpoch);
         }
 
+        /** Whether the target could be elected only because a loss is allowed; throws if it could not be elected. */
+        private boolean loses(GroupDetails group, boolean replaces) throws CallException {
+            ReplicaDetails replica = group.getReplicasList().stream()
+                    .filter(one -> one.getBrokerId() == target)
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new CallException(ExitCode.PRECONDITION, "replica " + target + " is not registered"));
+            boolean unclean = !replaces
+                    && Set.of("NOT_IN_SET", "LOG_LOST")
+                            .contains(replica.getNotElectableReason().getCode());
+            if (!replica.getNotElectable().isEmpty() && !(mayLose && unclean)) {
+                throw new CallException(
+                        ExitCode.PRECONDITION,
+                        "replica " + target + " can't become master: " + replica.getNotElectable());
+            }
+            if (replaces && replica.getLacksBacklog() && !mayLose) {
+                throw new CallException(ExitCode.PRECONDITION, GroupReports.lacksBacklog(replica));
+            }
+            return unclean || target != group.getMaster() && replica.getLacksBacklog();
+        }
+
         private int foresee(GroupDetails group, boolean replaces) throws CallException {
             if (target == 0 && !group.getTrouble().isEmpty()) {
                 throw new CallException(ExitCode.PRECONDITION, group.getTrouble());
             }
-            for (ReplicaDetails replica : group.getReplicasList()) {
-                if (replica.getBrokerId() == target
-                        && !replica.getNotElectable().isEmpty()) {
-                    throw new CallException(
-                            ExitCode.PRECONDITION,
-                            "replica " + target + " can't become master: " + replica.getNotElectable());
-                }
-            }
-            if (target != 0 && group.getReplicasList().stream().noneMatch(replica -> replica.getBrokerId() == target)) {
-                throw new CallException(ExitCode.PRECONDITION, "replica " + target + " is not registered");
-            }
+            boolean loses = target != 0 && loses(group, replaces);
             String effect = "the master stays as it is, if it is alive";
             if (target != 0) {
                 effect = target == group.getMaster() ? "it is master already" : "it would become master";
@@ -194,8 +220,13 @@ public final class GroupCommand extends CommandGroup {
                     .field("possible", true)
                     .field("replacesLivingMaster", replaces)
                     .field("waitsForLeaseMs", replaces ? group.getLeaseLeftMs() : 0)
-                    .field("mayLoseMessages", replaces && !whatIsLost(group).isEmpty())
+                    .field(
+                            "mayLoseMessages",
+                            loses || replaces && !whatIsLost(group).isEmpty())
                     .line("possible: " + effect);
+            if (loses) {
+                report.line("the messages that replica " + target + " lacks would be lost", Tone.BAD);
+            }
             if (replaces && group.getLeaseLeftMs() > 0) {
                 report.line("writes would pause, for up to " + group.getLeaseLeftMs() + " ms by the master's lease");
             }

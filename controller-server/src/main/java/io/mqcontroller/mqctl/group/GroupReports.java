@@ -89,9 +89,20 @@ public final class GroupReports {
                         && replica.getAgent()
                         && replica.getAlive()
                         && !replica.getDrained()
+                        && !replica.getLacksBacklog()
                         && replica.getNotElectable().isEmpty()
                         && group.getSyncStateSetList().contains(replica.getBrokerId()))
                 .toList();
+    }
+
+    /** The refusal of a planned change to this replica, as the leader would give it. */
+    static String lacksBacklog(ReplicaDetails replica) {
+        return "LACKS_BACKLOG: " + missingBeginning(replica) + "; --may-lose --yes allows the loss";
+    }
+
+    static String missingBeginning(ReplicaDetails replica) {
+        return "the commit log of replica " + replica.getBrokerId() + " begins at " + replica.getMinOffset()
+                + ", after unconsumed messages that consumers would skip";
     }
 
     public static Report list(List<GroupDetails> groups) {
@@ -193,6 +204,9 @@ public final class GroupReports {
         group.getReplicasList().stream()
                 .filter(replica -> !replica.getCutOff().isEmpty())
                 .forEach(replica -> report.line("replica " + replica.getBrokerId() + ": " + replica.getCutOff()));
+        group.getReplicasList().stream()
+                .filter(ReplicaDetails::getLacksBacklog)
+                .forEach(replica -> report.line(missingBeginning(replica) + " while it is master", Tone.WARNING));
         report.table(replicas(group));
         if (group.hasProblem()) {
             Problems.addSteps(report, group.getProblem());
@@ -238,11 +252,14 @@ public final class GroupReports {
                         "HEARTBEAT",
                         "THROUGH",
                         "EPOCH",
+                        "BEGINS",
                         "OFFSET",
                         "LAG",
                         "ELECTABLE")
                 .showIfUsed("ZONE")
-                .showIfUsed("PRIORITY");
+                .showIfUsed("PRIORITY")
+                .showToPeopleIfUsed("BEGINS");
+        boolean partial = group.getReplicasList().stream().anyMatch(replica -> replica.getMinOffset() > 0);
         boolean preferring = priorities(group) > 1;
         for (ReplicaDetails replica : group.getReplicasList()) {
             table.row(
@@ -258,6 +275,7 @@ public final class GroupReports {
                     heartbeat(replica),
                     replica.getHeardThroughCount() == 0 ? "-" : String.join(",", replica.getHeardThroughList()),
                     replica.getLastEpoch() < 0 ? "-" : replica.getLastEpoch(),
+                    partial && replica.hasMinOffset() ? replica.getMinOffset() : Table.NOTHING,
                     replica.getMaxOffset() < 0 ? "-" : replica.getMaxOffset(),
                     SlaveLagText.cell(group, replica),
                     replica.getNotElectable().isEmpty() ? "yes" : replica.getNotElectable());
@@ -365,6 +383,10 @@ public final class GroupReports {
                 replica.getTimeoutMs(),
                 "lastEpoch",
                 replica.getLastEpoch(),
+                "minOffset",
+                replica.hasMinOffset() ? replica.getMinOffset() : null,
+                "lacksBacklog",
+                replica.getLacksBacklog(),
                 "maxOffset",
                 replica.getMaxOffset(),
                 "confirmOffset",

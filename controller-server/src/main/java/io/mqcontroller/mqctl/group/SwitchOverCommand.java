@@ -56,7 +56,8 @@ final class SwitchOverCommand extends SessionCommand {
     @Option(
             names = "--may-lose",
             description =
-                    "Elect the replica at once if the master has no agent that can wait for it: what only the master has is lost.")
+                    "Elect the replica at once if the master has no agent that can wait for it: what only the master has is lost."
+                            + " Also allows a replica whose log begins after unconsumed messages.")
     private boolean mayLose;
 
     @Option(names = "--dry-run", description = "Only say whether it is possible.")
@@ -140,7 +141,8 @@ final class SwitchOverCommand extends SessionCommand {
         } else if (!hasAgent(group)) {
             return "it would be elected at once, and what only the master has would be lost";
         }
-        return "writes would pause until it has everything; it lacks " + replica.getLagBytes() + " bytes now";
+        return "writes would pause until it has everything; it lacks " + replica.getLagBytes() + " bytes now"
+                + (replica.getLacksBacklog() ? "; " + GroupReports.missingBeginning(replica) : "");
     }
 
     /** What the leader would answer, as far as that can be known from here. */
@@ -154,6 +156,8 @@ final class SwitchOverCommand extends SessionCommand {
             return Optional.of("NOT_ELIGIBLE: " + who + ": " + replica.getNotElectable());
         } else if (replica.getDrained()) {
             return Optional.of("DRAINED: " + who + " is being drained; undrain it first");
+        } else if (replica.getLacksBacklog() && !mayLose) {
+            return Optional.of(GroupReports.lacksBacklog(replica));
         } else if (!hasAgent(group)) {
             return mayLose
                     ? Optional.empty()

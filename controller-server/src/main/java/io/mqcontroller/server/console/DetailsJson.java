@@ -49,6 +49,10 @@ final class DetailsJson {
         json.writeNumberField("silentMs", replica.getSilentMs());
         json.writeNumberField("timeoutMs", replica.getTimeoutMs());
         json.writeNumberField("lastEpoch", replica.getLastEpoch());
+        if (replica.hasMinOffset()) {
+            json.writeNumberField("minOffset", replica.getMinOffset());
+            json.writeBooleanField("lacksBacklog", replica.getLacksBacklog());
+        }
         json.writeNumberField("maxOffset", replica.getMaxOffset());
         json.writeNumberField("confirmOffset", replica.getConfirmOffset());
         json.writeStringField("notElectable", replica.getNotElectable());

@@ -139,12 +139,7 @@ public final class AgentRequests {
                 handOver(request),
                 Math.max(0, request.getRegisteredMs()),
                 request.getMasterGone(),
-                new PromotionReport(
-                        request.getPromotion().getWaiting(),
-                        atLeast(
-                                0,
-                                "promotion.no_writes_since_epoch",
-                                request.getPromotion().getNoWritesSinceEpoch())),
+                new PromotionReport(request.getPromotion().getWaiting()),
                 candidacy(request.getCandidacy()),
                 known(request.getKnown()),
                 connection);
@@ -217,7 +212,8 @@ public final class AgentRequests {
         return new ElectMaster(
                 groupRef(request.getGroup()),
                 request.getBrokerId() == 0 ? Optional.empty() : Optional.of(id("broker_id", request.getBrokerId())),
-                request.getDesignate());
+                request.getDesignate(),
+                request.getMayLose());
     }
 
     public CompareLogs compareLogs(CompareLogsRequest request) throws BadRequestException {

@@ -79,6 +79,8 @@ public final class GroupDetailsAnswers {
                 .addAllRejectedCopies(details.rejectedCopies())
                 .setUnfit(details.unfit())
                 .setDrained(details.replica().drained());
+        message.setLacksBacklog(details.lacksBacklog());
+        ifKnown(report.candidacy().minOffset(), message::setMinOffset);
         details.heardThrough().forEach(node -> message.addHeardThrough(node.value()));
         details.agent().ifPresent(agent -> message.setRole(roleOf(agent.role()))
                 .setLeaseRemainingMs(agent.status().leaseRemainingMs())

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService.Drain;
+import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
@@ -119,6 +120,20 @@ class CandidatesTest {
         assertTrue(h.designate("g", 2).message().contains("less than it had"));
         returns(one, END, false);
         isMaster(one);
+    }
+
+    @Test
+    void anOperatorMayGiveTheMissingMessagesUpWhereNoMasterIsAlive() {
+        group(2);
+        returns(two, 0, true);
+        ElectMaster order = new ElectMaster(CoreHarness.ref("g"), Optional.of(two.id()), true, true);
+        assertTrue(h.ask(RequestHandler::electMaster, order).message().contains("less than it had"));
+        one.kill();
+        agents.pass(3_000);
+        h.ask(RequestHandler::electMaster, order).value();
+        agents.pass(3_000);
+        isMaster(two);
+        assertTrue(h.observer.elections.contains("g OPERATOR 2 unclean"));
     }
 
     @Test

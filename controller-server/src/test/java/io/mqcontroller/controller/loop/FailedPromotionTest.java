@@ -120,7 +120,7 @@ class FailedPromotionTest {
         assertTrue(answer.isWaiting());
         assertTrue(askForTwo().message().startsWith("UNDER_WAY: "), "a retry must not report success either");
         two.fenced = false;
-        two.promotion = new PromotionReport(true, 0);
+        two.promotion = new PromotionReport(true);
         two.beat();
         assertTrue(answer.isWaiting());
         two.promotion = PromotionReport.NONE;

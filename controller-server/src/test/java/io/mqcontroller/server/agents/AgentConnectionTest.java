@@ -195,8 +195,7 @@ class AgentConnectionTest {
                         .setRegisteredMs(60_000)
                         .setMasterGone(true)
                         .setPromotion(io.mqcontroller.proto.controller.PromotionReport.newBuilder()
-                                .setWaiting(true)
-                                .setNoWritesSinceEpoch(3))
+                                .setWaiting(true))
                         .setCandidacy(io.mqcontroller.proto.controller.Candidacy.newBuilder()
                                 .setMinOffset(0)
                                 .setDurableOffset(80)
@@ -256,7 +255,7 @@ class AgentConnectionTest {
                         HandOverReport.NONE,
                         60_000,
                         true,
-                        new PromotionReport(true, 3),
+                        new PromotionReport(true),
                         new Candidacy(0, 80, -1, true, false),
                         KnownState.UNKNOWN,
                         new ConnectionId(1))),

@@ -12,19 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * C3, C5: a new master was in the SyncStateSet before, and is in it now. One batch of records may both let a replica in
- * and elect it, so sets that masters have asked for count as well. After a failed first promotion the leader lets
+ * C3, C5: a new master was in the SyncStateSet before, or a former member, and is in it now. One batch of records may both let a replica in
+ * and elect it, so sets that masters have asked for count as well. Until a first master has a lease the leader lets
  * replicas with empty logs in, which is harmless as long as the group has acknowledged nothing.
  */
 public final class MasterWasInSet implements Invariant {
     private final SortedMap<String, SortedSet<Long>> asked = new TreeMap<>();
-    private final SortedSet<GroupKey> failedToPromote = new TreeSet<>();
     private final SortedMap<GroupKey, Integer> firstAcknowledgedEpoch = new TreeMap<>();
-
-    @Override
-    public void onPromotionFailed(Broker broker, int life, int masterEpoch, long nowMs) {
-        failedToPromote.add(broker.group());
-    }
 
     @Override
     public void onAcknowledged(Broker broker, int offset, long message, AckRule rule, SortedSet<Long> acking) {
@@ -47,11 +41,14 @@ public final class MasterWasInSet implements Invariant {
         }
         boolean elected =
                 before.isPresent() && before.get().everElected() && before.get().masterEpoch() != after.masterEpoch();
-        boolean stillEmpty = failedToPromote.contains(after.key())
-                && after.masterEpoch() <= firstAcknowledgedEpoch.getOrDefault(after.key(), Integer.MAX_VALUE);
+        boolean stillEmpty = after.masterEpoch() <= firstAcknowledgedEpoch.getOrDefault(after.key(), Integer.MAX_VALUE);
         if (elected
                 && !stillEmpty
                 && !before.get().syncStateSet().contains(master)
+                && before.get()
+                        .promotion()
+                        .filter(open -> open.formerMembers().contains(master))
+                        .isEmpty()
                 && !asked.getOrDefault(after.key().toString(), new TreeSet<>()).contains(master.value())) {
             throw new InvariantViolation(
                     getClass(), "master " + master + " was elected from outside the set of " + before.get());

@@ -18,6 +18,7 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
+import io.mqcontroller.agent.rocketmq.queues.QueueDeletionHook;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -75,6 +76,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
             port.registerProcessor(AgentRequest.QUEUE_STATES.code(), group.guard(queues), queueReader);
             port.registerProcessor(AgentRequest.QUEUE_ENTRIES.code(), group.guard(queues), queueReader);
+            port.registerRPCHook(new QueueDeletionHook(queues));
 
             port.registerProcessor(
                     AgentRequest.LOG_STATE.code(),

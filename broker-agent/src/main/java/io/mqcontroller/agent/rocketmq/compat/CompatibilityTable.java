@@ -19,6 +19,7 @@ import org.apache.rocketmq.common.constant.HAProxyConstants;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -35,6 +36,9 @@ import org.apache.rocketmq.store.logfile.DefaultMappedFile;
 public final class CompatibilityTable {
     /** The oldest supported release has no constant for this request. */
     public static final int RECALL_MESSAGE = 370;
+
+    /** Nor for this one, which deletes several topics. */
+    public static final int DELETE_TOPIC_LIST = 5002;
 
     private static final String STORE = "store/DefaultMessageStore";
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
@@ -179,6 +183,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
+                    overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
@@ -230,6 +235,11 @@ public final class CompatibilityTable {
             constant(REQUESTS, "GET_ALL_TOPIC_CONFIG", RequestCode.GET_ALL_TOPIC_CONFIG),
             constant(REQUESTS, "GET_ALL_CONSUMER_OFFSET", RequestCode.GET_ALL_CONSUMER_OFFSET),
             constant(REQUESTS, "GET_BROKER_CONFIG", RequestCode.GET_BROKER_CONFIG),
+            constant(REQUESTS, "QUERY_CONSUME_QUEUE", RequestCode.QUERY_CONSUME_QUEUE),
+            constant(REQUESTS, "DELETE_TOPIC_IN_BROKER", RequestCode.DELETE_TOPIC_IN_BROKER),
+            constant(REQUESTS, "CLEAN_EXPIRED_CONSUMEQUEUE", RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE),
+            constant(REQUESTS, "CLEAN_UNUSED_TOPIC", RequestCode.CLEAN_UNUSED_TOPIC),
+            constant(REQUESTS, "DELETE_TOPIC_IN_BROKER_LIST", DELETE_TOPIC_LIST).onlyWith(Trait.DELETES_TOPIC_LISTS),
             constant(REQUESTS, "GET_TOPIC_CONFIG", RequestCode.GET_TOPIC_CONFIG),
             constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
             constant(REQUESTS, "GET_BROKER_RUNTIME_INFO", RequestCode.GET_BROKER_RUNTIME_INFO),
@@ -283,13 +293,18 @@ public final class CompatibilityTable {
             mentions(STORE_CONFIG, "the key", "timerRocksDBEnable", "transRocksDBEnable")
                     .onlyWith(Trait.TIMERS_AND_TRANSACTIONS_IN_ROCKSDB),
             mentions(STORE_CONFIG, "the key", "rocksdbCQDoubleWriteEnable").onlyWith(Trait.QUEUES_WRITTEN_TWICE),
-            mentions("broker/processor/AdminBrokerProcessor", "the runtime value", "brokerActive"),
+            mentions(
+                    "broker/processor/AdminBrokerProcessor",
+                    "the runtime value",
+                    "brokerActive",
+                    "dispatchBehindBytes"),
             mentions(STORE_CONFIG, "the key", "mappedFileSizeCommitLog"),
-            mentions(STORE, "the runtime value", "commitLogMinOffset"),
+            mentions(STORE, "the runtime value", "commitLogMinOffset", "commitLogMaxOffset"),
             mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
+            constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),

@@ -61,6 +61,9 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
             throw new IllegalStateException("queues of the wrong type could not be set aside: " + e, e);
         }
         store.getDispatcherList().addFirst(added);
+        if (added.supported) {
+            store.getPutMessageHookList().add(new QueueTypeHook(added.queues));
+        }
     }
 
     public static ReplicatedQueues of(DefaultMessageStore store) {

@@ -65,6 +65,15 @@ final class StoreQueues {
         return !storage.isRocksDb() && QueueTypeUtils.getCQType(store.getTopicConfig(topic)) == CQType.BatchCQ;
     }
 
+    /** Removes an empty queue of the wrong type from the store's table, so that its next use creates it again. For any thread. */
+    void forgetIfUnusedAndMistyped(QueueId id) {
+        Map<Integer, ConsumeQueueInterface> topic = store.getConsumeQueueTable().get(id.topic());
+        ConsumeQueueInterface queue = topic == null ? null : topic.get(id.number());
+        if (queue != null && end(queue) == 0 && isBatch(queue) != createsBatchQueues(id.topic())) {
+            topic.remove(id.number(), queue);
+        }
+    }
+
     static long end(ConsumeQueueInterface queue) {
         return queue == null ? 0 : queue.getMaxOffsetInQueue();
     }

@@ -1,0 +1,48 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SlaveComparisonsTest {
+    private long nowNanos;
+    private final SlaveComparisons slaves = new SlaveComparisons(1_000, () -> nowNanos);
+
+    @Test
+    void aSlaveThatNeverAsksDelaysNothing() {
+        assertFalse(slaves.isComparing(2));
+        assertFalse(slaves.anyLags(Set.of(2L), slaves.nextMark()));
+    }
+
+    @Test
+    void onlyAMarkOfThisTimeAsMasterEndsTheComparison() {
+        long earlier = slaves.mark();
+        slaves.invalidate();
+        for (long mark : new long[] {SlaveComparisons.NO_MARK, earlier, slaves.mark() + 1}) {
+            slaves.onReport(2, mark);
+            assertTrue(slaves.isComparing(2), "mark " + mark);
+        }
+        slaves.onReport(2, slaves.mark());
+        assertFalse(slaves.isComparing(2));
+    }
+
+    @Test
+    void aSlaveThatWasDowngradedMayJoinAfterItsSilence() {
+        slaves.onReport(2, SlaveComparisons.NO_MARK);
+        nowNanos += SlaveComparisons.SILENCE_NANOS;
+        assertFalse(slaves.isComparing(2));
+    }
+
+    @Test
+    void aDeletionWaitsOnlyForFitMembers() {
+        slaves.onReport(2, slaves.mark());
+        slaves.onReport(3, SlaveComparisons.NO_MARK);
+        slaves.onReport(4, slaves.mark());
+        long deletion = slaves.nextMark();
+        assertTrue(slaves.anyLags(Set.of(2L, 3L), deletion));
+        slaves.onReport(2, deletion);
+        assertFalse(slaves.anyLags(Set.of(2L, 3L), deletion));
+    }
+}

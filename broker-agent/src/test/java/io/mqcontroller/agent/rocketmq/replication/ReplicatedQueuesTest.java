@@ -1,0 +1,226 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
+import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.attribute.CQType;
+import org.apache.rocketmq.store.ConsumeQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("stores")
+class ReplicatedQueuesTest {
+    private static final QueueId FIRST = new QueueId("t", 0);
+    private static final QueueId SECOND = new QueueId("t", 1);
+
+    @TempDir
+    Path folder;
+
+    private LifecycleGroup group;
+    private StoreReplica slave;
+
+    @AfterEach
+    void close() {
+        group.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void consumersNeedEachPart(QueueMutant mutant) throws Exception {
+        begin(Set.of(mutant));
+        assertThrows(LifecycleModel.WrongDelivery.class, () -> failOverWhenItMatters(mutant));
+        group.close();
+
+        begin(Set.of());
+        failOverWhenItMatters(mutant);
+    }
+
+    private void failOverWhenItMatters(QueueMutant part) throws Exception {
+        createAndSend(part == QueueMutant.NO_TOPIC_REFRESH ? Kind.BATCH : Kind.SIMPLE, FIRST, 10);
+        group.consume(FIRST);
+        if (part == QueueMutant.NO_COMPARISON) {
+            group.expire(List.of(group.master()));
+        }
+        // No comparison may repair the batch queue before the failover.
+        group.master().host().servesQueues = part != QueueMutant.NO_TOPIC_REFRESH;
+        group.join(slave, false);
+        switch (part) {
+            case NO_COMPARISON -> group.awaitFit();
+            case NO_TOPIC_REFRESH -> send(SECOND, 3);
+            case NO_QUEUE_START, NO_REWIND -> {
+                group.awaitFit();
+                group.recreateUnnoticed("t");
+                send(FIRST, 3);
+            }
+            case NO_DELETION_WAIT -> {
+                group.awaitFit();
+                group.master().host().silent = slave.host().mutants.contains(part);
+                group.delete("t");
+                group.confirmDeletions();
+            }
+        }
+        group.failOver(slave, Optional.empty());
+    }
+
+    /** A rolling upgrade begins with the slave. */
+    @Test
+    void aSlaveOfAnOlderMasterHealsWhatAnOlderAgentHasLeft() throws Exception {
+        begin(Set.of());
+        group.master().host().servesQueues = false;
+        group.create("quiet", Kind.SIMPLE);
+        send(new QueueId("quiet", 1), 5);
+        group.expire(List.of(group.master()));
+        createAndSend(Kind.SIMPLE, FIRST, 30);
+        send(SECOND, 2);
+        group.followUnchecked(slave, EnumSet.allOf(QueueMutant.class));
+        group.delete("t");
+        createAndSend(Kind.SIMPLE, FIRST, 20);
+        slave.awaitAllOf(group.master());
+        slave.host().copyOf(group.master().host());
+        group.stop(slave);
+
+        group.join(slave, false);
+
+        group.switchOver(slave);
+        send(new QueueId("quiet", 1), 1);
+        group.check();
+    }
+
+    @Test
+    void aQueueOfTheWrongTypeIsRebuiltWithoutAMaster() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.BATCH, FIRST, 10);
+        group.followUnchecked(slave, EnumSet.allOf(QueueMutant.class));
+        StoreReplica.within("dispatched")
+                .until(() ->
+                        slave.store().getReputFromOffset() == slave.ranges().end());
+        slave.host().copyOf(group.master().host());
+        group.stop(slave);
+        group.master().fallSilent();
+
+        slave.host().mutants = Set.of();
+        slave.restart(false);
+        slave.lead(2, Set.of(slave.id()));
+
+        assertEquals(CQType.BatchCQ, slave.store().getConsumeQueue("t", 0).getCQType());
+        assertEquals(
+                group.master().store().getMaxOffsetInQueue("t", 0),
+                slave.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    @Test
+    void aSlaveThatCannotRebuildAQueueNamesItAndStaysOutOfTheSyncStateSet() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.BATCH, FIRST, 3);
+        StoreReplica rocksDb = group.newReplica(new Storage(true, 16));
+
+        group.join(rocksDb, false);
+
+        rocksDb.awaitAllOf(group.master());
+        StoreReplica.within("the cause")
+                .untilAsserted(() -> assertEquals(
+                        Optional.of(
+                                "queue 0 of topic t is a simple queue here and a batch queue on the master; the topic's queue.type or"
+                                        + " the broker's storeType differs from the master's"),
+                        rocksDb.queues().problem()));
+        assertTrue(group.master().queues().isComparing(rocksDb.id()));
+    }
+
+    @Test
+    void aCorruptQueueOfTheMasterNeitherReachesNorBlocksASlave() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.SIMPLE, FIRST, 3);
+        group.check();
+        Path file = group.master().folder().resolve("consumequeue/t/0").resolve(UtilAll.offset2FileName(0));
+        try (RandomAccessFile entries = new RandomAccessFile(file.toFile(), "rw")) {
+            entries.seek(2L * ConsumeQueue.CQ_STORE_UNIT_SIZE);
+            entries.write(new byte[ConsumeQueue.CQ_STORE_UNIT_SIZE]);
+        }
+
+        group.join(slave, false);
+
+        group.awaitFit();
+        assertEquals(1, slave.store().getMessage("g", "t", 0, 2, 1, null).getMessageCount());
+    }
+
+    /** The bytes are those of format 1: queue 0 of t ends at 7, and all its messages have expired. */
+    @Test
+    void aRebuildThatACrashHasInterruptedIsFinishedBeforeAPromotion() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.SIMPLE, FIRST, 7);
+        group.expire(List.of(group.master()));
+        group.followUnchecked(slave, Set.of(QueueMutant.NO_COMPARISON));
+        group.stop(slave);
+        Path plan = slave.folder().resolve("queueRebuild");
+        String expiredAt7 = "0000000000000007" + "ffffffffffffffff";
+        Files.write(
+                plan,
+                HexFormat.of()
+                        .parseHex("00000001" + "0000000000000000" + "00000001" + "000174" + "00000000" + "00"
+                                + expiredAt7.repeat(2) + "00"));
+
+        slave.restart(true);
+        slave.lead(2, Set.of(slave.id()));
+
+        assertEquals(7, slave.store().getMaxOffsetInQueue("t", 0));
+        assertFalse(Files.exists(plan));
+    }
+
+    @Test
+    void aDeletedTopicDoesNotReturnAfterAMasterWithoutSlavesHasStoppedGracefully() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.SIMPLE, FIRST, 3);
+        group.delete("t");
+
+        group.restartAll(group.master());
+    }
+
+    @Test
+    void aReadBeforeItsTopicExistsDoesNotDecideTheTypeOfAQueue() throws Exception {
+        begin(Set.of());
+        group.join(slave, false);
+        group.master().store().findConsumeQueue("t", 0);
+        slave.store().findConsumeQueue("t", 0);
+
+        createAndSend(Kind.BATCH, FIRST, 3);
+        group.check();
+        send(FIRST, 3);
+
+        group.check();
+    }
+
+    private void begin(Set<QueueMutant> mutants) throws Exception {
+        group = new LifecycleGroup(Files.createTempDirectory(folder, "group"), false, mutants);
+        group.begin(group.newReplica(Storage.FILES));
+        slave = group.newReplica(Storage.FILES);
+    }
+
+    private void createAndSend(Kind kind, QueueId queue, int messages) {
+        group.create(queue.topic(), kind);
+        send(queue, messages);
+    }
+
+    private void send(QueueId queue, int messages) {
+        for (int i = 0; i < messages; i++) {
+            group.send(queue, 1 + i);
+        }
+    }
+}

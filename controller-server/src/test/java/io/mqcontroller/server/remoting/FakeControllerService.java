@@ -96,7 +96,8 @@ public final class FakeControllerService implements ControllerService {
                 Optional.empty(),
                 SlaveLag.UNKNOWN,
                 List.of(),
-                "");
+                "",
+                false);
         return new GroupDetails(GROUP, 0, false, Explanation.NONE, List.of(ofMaster), Optional.empty());
     }
 

@@ -31,7 +31,7 @@ import org.apache.rocketmq.store.kv.CompactionStore;
  */
 final class AgentCompactionStore extends CompactionStore {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long SWEEP_PERIOD_MS = 10_000;
+    private static final long SWEEP_PERIOD_MS = 1_000;
 
     private final DefaultMessageStore store;
     private final LogDirectories directories;
@@ -56,7 +56,7 @@ final class AgentCompactionStore extends CompactionStore {
         directories.removeDrafts();
         for (QueueId id : directories.stored()) {
             queue(id);
-            noteOwner(id);
+            owners.put(id, store.getTopicConfig(id.topic()).orElseGet(TopicConfig::new));
         }
         getCompactionSchedule()
                 .scheduleWithFixedDelay(this::sweep, SWEEP_PERIOD_MS, SWEEP_PERIOD_MS, TimeUnit.MILLISECONDS);

@@ -41,6 +41,9 @@ final class CompactedQueue {
     /** The lowest offset that was dispatched since a copy began. */
     private volatile long dispatchedFrom = NOTHING;
 
+    /** Whether the log has had a consume queue since it was last found to equal a master's without one. */
+    private volatile boolean hadQueue;
+
     private interface Step {
         void run() throws IOException;
     }
@@ -93,6 +96,7 @@ final class CompactedQueue {
         boolean begins = message.offset() == 0;
         boolean mayDiverge = message.offset() < log.end();
         under(begins || mayDiverge ? lock.writeLock() : lock.readLock(), () -> {
+            hadQueue = true;
             lastPosition = message.fields().getCommitLogOffset();
             dispatchedFrom = Math.min(dispatchedFrom, message.offset());
             if (begins) {
@@ -123,6 +127,9 @@ final class CompactedQueue {
         long expected = next;
         ConsumeQueueInterface queue = store.getConsumeQueue(id.topic(), id.number());
         long queueEnd = queue == null ? 0 : queue.getMaxOffsetInQueue();
+        if (queueEnd > 0) {
+            hadQueue = true;
+        }
         LogState.Fault fault = LogState.Fault.NONE;
         if (end > 0 && !complete) {
             fault = LogState.Fault.INCOMPLETE;
@@ -175,7 +182,14 @@ final class CompactedQueue {
         LogState state = state();
         if (state.queueEnd() > 0 && state.end() > state.queueEnd()) {
             under(lock.writeLock(), () -> truncate(state.queueEnd()));
+        } else if (hadQueue && hasLostQueue()) {
+            discardWithQueue();
         }
+    }
+
+    /** Records that the log equals the master's in this state. */
+    void accept(LogState state) {
+        hadQueue = state.queueEnd() > 0;
     }
 
     /** Discards the log if the consume queue is gone. */

@@ -56,7 +56,7 @@ public final class CompactedTopics {
         follower = new CompactionFollower(
                 logs,
                 id -> new MasterPulls(store, host, masterAddress, id),
-                () -> queues.problem().isEmpty(),
+                () -> host.hasAllTopics() && queues.problem().isEmpty(),
                 store::isShutdown);
         BrokerAgent.daemons("mqagent-copy-compacted").newThread(follower).start();
     }

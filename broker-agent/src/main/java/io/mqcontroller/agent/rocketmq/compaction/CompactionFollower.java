@@ -135,6 +135,7 @@ final class CompactionFollower implements Runnable {
                 accepted.put(id, state);
             }
         } else {
+            queue.accept(state);
             accepted.put(id, state);
         }
         copying.remove(id);

@@ -69,11 +69,6 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         this.replicaLogs = replicaLogs;
     }
 
-    /** For a store without a broker, whose topics are not replicated. */
-    ConfirmedHaService(Runnable progressed, Function<String, MasterLog> replicaLogs, BooleanSupplier inSyncStateSet) {
-        this(progressed, replicaLogs, inSyncStateSet, new TopicGuard(topic -> true, topics -> true));
-    }
-
     @Override
     public void init(DefaultMessageStore store) throws IOException {
         StoreInternals.replaceConnections(this);

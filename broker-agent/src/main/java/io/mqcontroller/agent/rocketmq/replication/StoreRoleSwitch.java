@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -27,6 +28,7 @@ public final class StoreRoleSwitch {
     private final DefaultMessageStore store;
     private final ConfirmedHaService replication;
     private final ReplicatedQueues queues;
+    private final Optional<CompactedTopics> compacted;
     private final Broker broker;
     /** On a master: the end of its log when its disk was last found to take writes. */
     private volatile long readableUntil = NOTHING_WRITTEN;
@@ -59,6 +61,7 @@ public final class StoreRoleSwitch {
         this.replication = replication;
         this.broker = broker;
         queues = ReplicatedQueues.of(store);
+        compacted = CompactedTopics.of(store);
     }
 
     /** The role of this store as master; null: it has none. */
@@ -79,11 +82,14 @@ public final class StoreRoleSwitch {
         if (wasMaster) {
             require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
         } else {
-            queues.leaveRole();
+            stopFollowingQueues();
             broker.replicateMetadataFrom(Optional.empty());
             queues.finishRebuild();
             require(replication.changeToMaster(role.epoch()), "master", role.epoch());
             queues.lead();
+            if (compacted.isPresent()) {
+                compacted.get().lead();
+            }
             store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
             readableUntil = store.getMaxPhyOffset();
             broker.prepareMasterServices();
@@ -104,7 +110,7 @@ public final class StoreRoleSwitch {
                     "slave",
                     role.epoch());
         } else {
-            queues.leaveRole();
+            stopFollowingQueues();
             // First: a write that has seen the permit must still wait for replicas, as on a master.
             broker.stopWriting();
             store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
@@ -118,6 +124,7 @@ public final class StoreRoleSwitch {
                     "slave",
                     role.epoch());
             queues.follow(role.masterAddress(), role.brokerId());
+            compacted.ifPresent(topics -> topics.follow(role.masterAddress()));
         }
         following = role;
         followHaAddress(role.masterHaAddress());
@@ -131,7 +138,7 @@ public final class StoreRoleSwitch {
         if (client != null) {
             client.shutdown();
         }
-        queues.leaveRole();
+        stopFollowingQueues();
         broker.replicateMetadataFrom(Optional.empty());
         broker.withdraw();
         broker.stopWriting();
@@ -165,6 +172,11 @@ public final class StoreRoleSwitch {
     private synchronized void leaveRole() {
         following = null;
         leading = null;
+    }
+
+    private void stopFollowingQueues() {
+        compacted.ifPresent(CompactedTopics::leaveRole);
+        queues.leaveRole();
     }
 
     /** Checks only what was written as master: a slave's log grows in batches that end anywhere. */

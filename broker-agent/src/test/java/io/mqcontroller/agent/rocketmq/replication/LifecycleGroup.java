@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
@@ -67,6 +68,7 @@ final class LifecycleGroup implements AutoCloseable {
         BATCH,
         /** Each message also goes into a light message queue. */
         LIGHT,
+        COMPACTED,
         /** Has no configuration, as some of RocketMQ's own topics. */
         UNLISTED
     }
@@ -81,7 +83,8 @@ final class LifecycleGroup implements AutoCloseable {
             config.setStoreType((rocksDb ? StoreType.DEFAULT_ROCKSDB : StoreType.DEFAULT).getStoreType());
             config.setEnableLmq(true);
             config.setEnableMultiDispatch(true);
-            config.setEnableCompaction(false);
+            config.setCompactionCqMappedFileSize(entriesPerFile * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
+            config.setCompactionMappedFileSize(StoreReplica.FILE_BYTES);
             config.setFlushDiskType(FlushDiskType.ASYNC_FLUSH);
         }
     }
@@ -143,12 +146,20 @@ final class LifecycleGroup implements AutoCloseable {
         kinds.put(topic, kind);
         configure(topic, kind);
         queuesOf(topic).forEach(model::clear);
+        if (kind == Kind.COMPACTED) {
+            queuesOf(topic).forEach(model::keepByKey);
+        }
     }
 
     private void configure(String topic, Kind kind) {
         if (kind != Kind.UNLISTED) {
             TopicConfig config = new TopicConfig(topic, QUEUES_PER_TOPIC, QUEUES_PER_TOPIC);
-            config.setAttributes(new HashMap<>(kind == Kind.BATCH ? Map.of("queue.type", "BatchCQ") : Map.of()));
+            config.setAttributes(new HashMap<>(
+                    switch (kind) {
+                        case BATCH -> Map.of("queue.type", "BatchCQ");
+                        case COMPACTED -> Map.of("cleanup.policy", "COMPACTION");
+                        default -> Map.<String, String>of();
+                    }));
             master.host().topics.put(topic, config);
         }
     }
@@ -206,6 +217,9 @@ final class LifecycleGroup implements AutoCloseable {
         }
         if (kind == Kind.LIGHT) {
             properties.put(MessageConst.PROPERTY_INNER_MULTI_DISPATCH, light.topic());
+        }
+        if (kind == Kind.COMPACTED) {
+            properties.put(MessageConst.PROPERTY_KEYS, model.newKey(queue));
         }
         MessageExtBrokerInner message = message(queue, "b".repeat(bytes), properties);
         message.setSysFlag(count > 1 ? MessageSysFlag.INNER_BATCH_FLAG : 0);
@@ -323,7 +337,7 @@ final class LifecycleGroup implements AutoCloseable {
             awaitLog(slave);
             await(
                     () -> unfit(slave),
-                    () -> slave.queues().problem().isEmpty() && !master.queues().isComparing(slave.id()));
+                    () -> problem(slave).isEmpty() && !master.queues().isComparing(slave.id()));
             members.add(slave.id());
         }
         master.replication().setSyncStateSet(members);
@@ -341,7 +355,7 @@ final class LifecycleGroup implements AutoCloseable {
             BooleanSupplier compared = slave.queues().compareNow();
             await(
                     () -> unfit(slave),
-                    () -> compared.getAsBoolean() && slave.queues().problem().isEmpty());
+                    () -> compared.getAsBoolean() && problem(slave).isEmpty());
             awaitDispatch(slave);
             model.assertDeliveredBy(slave);
         }
@@ -349,7 +363,11 @@ final class LifecycleGroup implements AutoCloseable {
     }
 
     private static String unfit(StoreReplica slave) {
-        return slave + " is fit; it says: " + slave.queues().problem().orElse("nothing");
+        return slave + " is fit; it says: " + problem(slave).orElse("nothing");
+    }
+
+    private static Optional<String> problem(StoreReplica slave) {
+        return slave.queues().problem().or(CompactedTopics.of(slave.store()).orElseThrow()::problem);
     }
 
     void switchOver(StoreReplica next) throws Exception {
@@ -388,7 +406,8 @@ final class LifecycleGroup implements AutoCloseable {
             slave.disconnect();
         }
         StoreReplica old = master;
-        unreplicated.ifPresent(queue -> old.store().putMessage(message(queue, "lost", Map.of())));
+        unreplicated.ifPresent(
+                queue -> old.store().putMessage(message(queue, "lost", Map.of(MessageConst.PROPERTY_KEYS, "lost"))));
         old.close();
         old.host().silent = false;
         promote(next);

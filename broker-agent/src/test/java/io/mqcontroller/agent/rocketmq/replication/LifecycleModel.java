@@ -16,6 +16,10 @@ import org.apache.rocketmq.store.GetMessageResult;
 final class LifecycleModel {
     private final Map<QueueId, List<Acknowledged>> queues = new LinkedHashMap<>();
     private final Map<QueueId, Long> consumed = new HashMap<>();
+    /** The keys of each compacted queue, by offset. They all differ, so every message must outlive the commit log. */
+    private final Map<QueueId, List<String>> keys = new HashMap<>();
+
+    private int keysDrawn;
     /** No message before this position is demanded of any replica. */
     private long unexpiredFrom;
 
@@ -35,6 +39,18 @@ final class LifecycleModel {
     void clear(QueueId queue) {
         queues.put(queue, new ArrayList<>());
         consumed.remove(queue);
+        keys.remove(queue);
+    }
+
+    void keepByKey(QueueId queue) {
+        keys.put(queue, new ArrayList<>());
+    }
+
+    /** The key for the next message of a compacted queue. */
+    String newKey(QueueId queue) {
+        String key = "k" + keysDrawn++;
+        keys.get(queue).add(key);
+        return key;
     }
 
     long end(QueueId queue) {
@@ -68,6 +84,10 @@ final class LifecycleModel {
                     "the committed offset of " + where,
                     Math.min(committed, consumed.getOrDefault(queue, 0L)),
                     committed);
+            if (keys.containsKey(queue)) {
+                require("the keys in " + where, keys.get(queue), consumeKeys(replica, queue));
+                return;
+            }
             List<String> expected = messages.stream()
                     .filter(message -> message.position() >= unexpiredFrom)
                     .map(message -> message.offset() + "@" + message.position())
@@ -91,6 +111,20 @@ final class LifecycleModel {
             result.release();
             long next = result.getMessageCount() > 0 ? result.getNextBeginOffset() : result.getMinOffset();
             offset = Math.max(offset + 1, next);
+        }
+        return delivered;
+    }
+
+    private static List<String> consumeKeys(StoreReplica replica, QueueId queue) {
+        List<String> delivered = new ArrayList<>();
+        for (boolean found = true; found; ) {
+            GetMessageResult result =
+                    replica.store().getMessage("g", queue.topic(), queue.number(), delivered.size(), 32, null);
+            result.getMessageBufferList()
+                    .forEach(message ->
+                            delivered.add(MessageDecoder.decode(message, false).getKeys()));
+            result.release();
+            found = result.getMessageCount() > 0;
         }
         return delivered;
     }

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +20,9 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.ConsumeQueueData;
 import org.apache.rocketmq.remoting.protocol.body.KVTable;
 import org.apache.rocketmq.remoting.protocol.body.QueryConsumeQueueResponseBody;
+import org.apache.rocketmq.remoting.protocol.header.PullMessageRequestHeader;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.GetMessageResult;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
 
@@ -73,6 +76,11 @@ final class StoreQueueHost implements QueueHost {
         }
     }
 
+    boolean fetchTopics(Set<String> names) {
+        names.forEach(name -> refreshTopic(name, Long.MAX_VALUE));
+        return true;
+    }
+
     @Override
     public boolean hasAllTopics() {
         StoreQueueHost source = master;
@@ -93,6 +101,9 @@ final class StoreQueueHost implements QueueHost {
         if (request.getCode() == AgentRequest.QUEUE_STATES.code()
                 || request.getCode() == AgentRequest.QUEUE_ENTRIES.code()) {
             return servesQueues ? ReplicatedQueues.of(store).processRequest(null, request) : unknownRequest();
+        }
+        if (request.readCustomHeader() instanceof PullMessageRequestHeader pull) {
+            return pull(pull);
         }
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
         if (request.getCode() == RequestCode.GET_BROKER_RUNTIME_INFO) {
@@ -120,6 +131,26 @@ final class StoreQueueHost implements QueueHost {
                         Math.min(7, Integer.parseInt(fields.get("count")))));
             default -> throw new AssertionError("unexpected " + request);
         }
+        return response;
+    }
+
+    private RemotingCommand pull(PullMessageRequestHeader request) {
+        if (!topics.containsKey(request.getTopic())) {
+            return RemotingCommand.createResponseCommand(ResponseCode.TOPIC_NOT_EXIST, "no such topic");
+        }
+        GetMessageResult result = store.getMessage(
+                request.getConsumerGroup(),
+                request.getTopic(),
+                request.getQueueId(),
+                request.getQueueOffset(),
+                request.getMaxMsgNums(),
+                null);
+        ByteBuffer body = ByteBuffer.allocate(result.getBufferTotalSize());
+        result.getMessageBufferList().forEach(body::put);
+        result.release();
+        RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        response.setBody(body.array());
+        response.addExtField("maxOffset", Long.toString(result.getMaxOffset()));
         return response;
     }
 

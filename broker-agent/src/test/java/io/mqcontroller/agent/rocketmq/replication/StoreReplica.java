@@ -10,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
@@ -169,8 +170,11 @@ public final class StoreReplica implements AutoCloseable {
                     ? new RocksDBMessageStore(config, STATISTICS, listener, identity, host.topics)
                     : new DefaultMessageStore(config, STATISTICS, listener, identity, host.topics);
         }
-        replication =
-                new ConfirmedHaService(() -> {}, address -> others.get(address).log(), () -> inSyncStateSet);
+        replication = new ConfirmedHaService(
+                () -> {},
+                address -> others.get(address).log(),
+                () -> inSyncStateSet,
+                new TopicGuard(host.topics::containsKey, host::fetchTopics));
         StoreSetup.apply(store, replication, host);
         if (host.mutants.contains(QueueMutant.NO_QUEUE_START)) {
             ReplicatedQueues queues = queues();

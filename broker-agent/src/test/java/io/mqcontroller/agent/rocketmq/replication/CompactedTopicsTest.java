@@ -1,0 +1,259 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.GetMessageResult;
+import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.queue.BatchConsumeQueue;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a new consumer of a compacted topic gets the latest value of each key from every fit replica. */
+@Tag("stores")
+class CompactedTopicsTest extends StoreScenario {
+    private static final String TOPIC = "t";
+    private static final int NEVER_MS = 1_000_000;
+
+    private final Map<String, String> values = new TreeMap<>();
+    private StoreReplica master;
+    private int epoch;
+
+    @BeforeEach
+    void startMaster() throws Exception {
+        master = replica(1, NEVER_MS);
+        master.lead(++epoch, Set.of(1L));
+        createTopic();
+    }
+
+    @Test
+    void aSlaveThatJoinsAfterTheCommitLogExpiredServesAllKeysAndCompactsThem() throws Exception {
+        put("old", 50);
+        put("older", 30);
+        expire();
+        put("recent", 5);
+        StoreReplica old = master;
+        StoreReplica slave = replica(2, 20);
+        join(slave);
+
+        promote(slave);
+        put("newest", 5);
+        soon(() -> assertEquals(values, latestValues(master)));
+        soon(() -> assertTrue(messages(master).size() < 90, "replaced values are dropped"));
+        join(old);
+        assertTrue(Files.notExists(old.folder().resolve("compaction/discarded")), "a complete log is not copied");
+    }
+
+    @Test
+    void aSlaveIsUnfitUntilItHasTheLogAndNamesTheCause() throws Exception {
+        put("old", 20);
+        expire();
+        StoreReplica slave = replica(2, NEVER_MS);
+        slave.host().topics.putAll(master.host().topics);
+        TopicConfig topic = master.host().topics.remove(TOPIC);
+        slave.follow(master, epoch);
+
+        soon(() -> assertEquals(
+                Optional.of(
+                        "its compaction log of queue 0 of topic t cannot be copied: replica-1 rejects the pull: no such topic"),
+                problem(slave)));
+        master.host().topics.put(TOPIC, topic);
+        awaitFit(slave);
+    }
+
+    @Test
+    void aSlaveThatWasAwayWhileMessagesExpiredGetsThem() throws Exception {
+        StoreReplica slave = replica(2, NEVER_MS);
+        put("first", 10);
+        join(slave);
+        for (int later : new int[] {0, 3}) {
+            slave.close();
+            put("missed" + later, 20);
+            expire();
+            put("later", later);
+            slave.restart(false);
+            join(slave);
+        }
+    }
+
+    @Test
+    void aTopicThatIsCreatedAgainHasNoneOfItsOldKeys() throws Exception {
+        StoreReplica slave = replica(2, NEVER_MS);
+        put("deleted", 20);
+        join(slave);
+        recreateTopic();
+        assertEquals(Map.of(), latestValues(master));
+        awaitFit(slave);
+        put("new", 3);
+        awaitFit(slave);
+
+        // The ends of the old and the new log are equal, and the slave never sees the new one begin.
+        slave.close();
+        recreateTopic();
+        put("unseen", 3);
+        expire();
+        slave.restart(false);
+        join(slave);
+    }
+
+    @Test
+    void valuesThatOnlyTheOldMasterHadAreGoneAndKeptAside() throws Exception {
+        StoreReplica slave = replica(2, NEVER_MS);
+        put("common", 5);
+        join(slave);
+        slave.disconnect();
+        Map<String, String> replicated = Map.copyOf(values);
+        put("unreplicated", 8);
+        soon(() -> assertEquals(values, latestValues(master)));
+        values.clear();
+        values.putAll(replicated);
+
+        StoreReplica old = master;
+        promote(slave);
+        put("new", 2);
+        join(old);
+        assertTrue(Files.isDirectory(old.folder().resolve("compaction/discarded/t/0/first/compactionLog")));
+    }
+
+    @Test
+    void aLogOfUnknownOriginOrFromAnInterruptedReplacementIsCopied() throws Exception {
+        StoreReplica slave = replica(2, NEVER_MS);
+        put("old", 20);
+        join(slave);
+        expire();
+        for (String lost : List.of("complete", "compactionCq")) {
+            awaitFit(slave);
+            slave.close();
+            UtilAll.deleteFile(
+                    slave.folder().resolve("compaction").resolve(lost).toFile());
+            slave.restart(false);
+            join(slave);
+            assertTrue(Files.exists(slave.folder().resolve("compaction/complete/t/0")));
+        }
+    }
+
+    private StoreReplica replica(long id, int compactionPeriodMs) throws Exception {
+        StoreReplica replica = new StoreReplica(folder.resolve("b" + id), id, replicas).with(config -> {
+            // A few messages, so that a log spans files.
+            config.setCompactionCqMappedFileSize(10 * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
+            config.setCompactionMappedFileSize(4_096);
+            config.setMaxOffsetMapSize(100_000);
+            config.setCompactionScheduleInternal(compactionPeriodMs);
+        });
+        replica.restart(false);
+        return replica;
+    }
+
+    private void createTopic() {
+        TopicConfig topic = new TopicConfig(TOPIC, 1, 1);
+        topic.setAttributes(new HashMap<>(Map.of("cleanup.policy", "COMPACTION")));
+        master.host().topics.put(TOPIC, topic);
+    }
+
+    private void recreateTopic() {
+        awaitDispatch();
+        master.host().topics.remove(TOPIC);
+        master.store().deleteTopics(Set.of(TOPIC));
+        values.clear();
+        createTopic();
+    }
+
+    private void put(String value, int keys) {
+        for (int key = 0; key < keys; key++) {
+            assertEquals(PutMessageStatus.PUT_OK, master.write(value, Map.of(MessageConst.PROPERTY_KEYS, "k" + key)));
+            values.put("k" + key, value);
+        }
+    }
+
+    /** Lets all messages of the topic expire from the master's commit log. */
+    private void expire() {
+        for (int i = 0; i < 2; i++) {
+            var filler = StoreReplica.message("f".repeat(StoreReplica.FILE_BYTES / 2), Map.of());
+            filler.setTopic("filler");
+            master.store().putMessage(filler);
+        }
+        awaitDispatch();
+        long lastFile = master.ranges().end() - master.ranges().end() % StoreReplica.FILE_BYTES;
+        soon(() -> {
+            master.store().getCommitLog().deleteExpiredFile(0, 0, 0, true, 1);
+            assertEquals(lastFile, master.ranges().begin());
+        });
+    }
+
+    private void awaitDispatch() {
+        soon(() -> assertEquals(master.ranges().end(), master.store().getReputFromOffset()));
+    }
+
+    private void promote(StoreReplica slave) throws Exception {
+        master = slave;
+        master.lead(++epoch, Set.of(master.id()));
+    }
+
+    private void join(StoreReplica slave) throws Exception {
+        slave.follow(master, epoch);
+        awaitFit(slave);
+    }
+
+    /** The values are checked once, in the moment in which the slave calls itself fit. */
+    private void awaitFit(StoreReplica slave) {
+        awaitDispatch();
+        slave.host().topics.putAll(master.host().topics);
+        slave.awaitAllOf(master);
+        var compared = slave.queues().compareNow();
+        soon(() -> {
+            assertTrue(compared.getAsBoolean());
+            assertEquals(Optional.empty(), slave.queues().problem().or(() -> problem(slave)));
+        });
+        assertEquals(values, latestValues(slave));
+    }
+
+    private static Optional<String> problem(StoreReplica slave) {
+        return CompactedTopics.of(slave.store()).orElseThrow().problem();
+    }
+
+    private static Map<String, String> latestValues(StoreReplica replica) {
+        Map<String, String> latest = new TreeMap<>();
+        messages(replica)
+                .forEach(message ->
+                        latest.put(message.getKeys(), new String(message.getBody(), StandardCharsets.UTF_8)));
+        return latest;
+    }
+
+    private static List<MessageExt> messages(StoreReplica replica) {
+        List<MessageExt> messages = new ArrayList<>();
+        long offset = 0;
+        for (boolean found = true; found; ) {
+            GetMessageResult result = replica.store().getMessage("g", TOPIC, 0, offset, 32, null);
+            for (ByteBuffer message : result.getMessageBufferList()) {
+                messages.add(MessageDecoder.decode(message));
+            }
+            result.release();
+            found = result.getMessageCount() > 0;
+            offset = result.getNextBeginOffset();
+        }
+        return messages;
+    }
+
+    private static void soon(ThrowingRunnable assertion) {
+        StoreReplica.within("the replicas").pollInterval(Duration.ofMillis(2)).untilAsserted(assertion);
+    }
+}

@@ -2,7 +2,8 @@
  * Configuration files: {@code key=value} lines, as RocketMQ's programs read them and as editors and people save them.
  *
  * <p>{@link io.mqcontroller.proto.config.BrokerConf} also reads the broker store that its file names, whose layout is {@link
- * io.mqcontroller.proto.config.StoreFiles}. {@link io.mqcontroller.proto.config.RoleUri} reads the role in a certificate. Nothing
- * here writes. Imports the JDK alone.
+ * io.mqcontroller.proto.config.StoreFiles}. {@link io.mqcontroller.proto.config.RoleUri} reads the role in a certificate.
+ * {@link io.mqcontroller.proto.config.Plural} words counts in the messages of all programs. Nothing here writes.
+ * Imports the JDK alone.
  */
 package io.mqcontroller.proto.config;

@@ -18,12 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The agent's tests of RocketMQ's stores, with the stores of each release: they need Apache's own libraries, which the agent's module
- * does not have. {@code -Dit.upgrades=200} tries more random upgrades, {@code -Dit.failovers=200} more random failovers.
+ * does not have. {@code -Dit.upgrades=200} tries more random upgrades, {@code -Dit.failovers=200} more random failovers, and
+ * {@code -Dit.lifecycles=2000} more lifecycles. {@code -Dseed=N} replays a seed.
  */
 class StoreReplicationIT {
     private static final int UPGRADES = Integer.getInteger("it.upgrades", 5);
     private static final int FAILOVERS = Integer.getInteger("it.failovers", 2);
-    private static final int WITHIN_S = 300 + 15 * (UPGRADES + FAILOVERS);
+    private static final int LIFECYCLES = Integer.getInteger("it.lifecycles", 8);
+    private static final int WITHIN_S = 300 + 15 * (UPGRADES + FAILOVERS + LIFECYCLES);
 
     /** A store takes seconds to close, and does nothing meanwhile. */
     private static final List<String> SIDE_BY_SIDE = List.of(
@@ -56,6 +58,8 @@ class StoreReplicationIT {
                 "-Djava.io.tmpdir=" + folder,
                 "-Dupgrades=" + UPGRADES,
                 "-Dfailovers=" + FAILOVERS,
+                "-Dlifecycles=" + LIFECYCLES,
+                "-Dseed=" + System.getProperty("seed", ""),
                 "-cp",
                 classPath(version),
                 "org.junit.platform.console.ConsoleLauncher",

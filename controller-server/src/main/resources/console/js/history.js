@@ -1,6 +1,6 @@
 import { element } from './dom.js';
 import { set, time } from './format.js';
-import { said, text } from './language.js';
+import { causeOf, text } from './language.js';
 
 const MAX_PERIODS = 14;
 
@@ -14,7 +14,7 @@ function periodsOf(events, group) {
     from: null, master: first.masterBefore, set: first.setBefore, epoch: null, cause: '',
   }));
   for (const event of telling) {
-    periods.push({ from: event.at, master: event.master, set: event.set, epoch: event.masterEpoch, cause: said(event.cause, event.cause) });
+    periods.push({ from: event.at, master: event.master, set: event.set, epoch: event.masterEpoch, cause: causeOf(event) });
   }
   if (periods.length === 0 && group) {
     periods.push({ from: null, master: group.master, set: group.syncStateSet, epoch: group.masterEpoch, cause: '' });

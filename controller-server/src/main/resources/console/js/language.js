@@ -9,7 +9,9 @@ const ATTRIBUTES = ['title', 'placeholder', 'aria-label'];
 
 let language = 'en';
 
-const fill = (pattern, values) => pattern.replace(/\{(\w+)\}/g, (hole, name) => values[name]);
+const fill = (pattern, values) => pattern
+  .replace(/\{(\w+):(\w+)\/(\w+)\}/g, (hole, name, singular, plural) => (`${values[name]}` === '1' ? singular : plural))
+  .replace(/\{(\w+)\}/g, (hole, name) => values[name]);
 
 /** The text under a key, with what is to be put in. */
 export const text = (key, values = {}) => fill(TEXTS[key][language], values);
@@ -19,6 +21,9 @@ export function said(code, english, values = {}) {
   const known = SAID[language];
   return known && Object.hasOwn(known, code) ? fill(known[code], values) : english;
 }
+
+/** The cause of an event, in the language of the page. */
+export const causeOf = (event) => said(`CAUSE_${event.causeCode}`, event.cause, event);
 
 /** The first of the browser's languages that the page speaks. */
 function preferred() {

@@ -1,6 +1,6 @@
 import { byId, element } from './dom.js';
 import { duration, set, time } from './format.js';
-import { said, text } from './language.js';
+import { causeOf, text } from './language.js';
 import { keyOf } from './model.js';
 
 const MAX_SHOWN = 200;
@@ -44,7 +44,7 @@ function told(event) {
 
 function item(event, open) {
   const [what, tone] = told(event);
-  const plain = said(event.cause, event.cause);
+  const plain = causeOf(event);
   const cause = event.askedBy ? text('events.at', { cause: plain, address: event.askedBy }) : plain;
   const took = event.durationMs === undefined ? cause : text('events.took', { cause, time: duration(event.durationMs) });
   const why = event.unclean ? `${text('events.unclean')} ${took}` : took;

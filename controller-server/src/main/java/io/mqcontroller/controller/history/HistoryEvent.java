@@ -18,7 +18,6 @@ import java.util.OptionalLong;
  * @param group empty for a change of the leader
  * @param before master and SyncStateSet before the event
  * @param after master and SyncStateSet after it
- * @param cause in a few words
  * @param unclean whether the new master was not in the SyncStateSet
  * @param decision details that only the leader that decided it knows
  * @param leader the new leader, for a change of the leader
@@ -33,7 +32,7 @@ public record HistoryEvent(
         Optional<GroupKey> group,
         Roles before,
         Roles after,
-        String cause,
+        EventCause cause,
         boolean unclean,
         Optional<Decided> decision,
         Optional<NodeId> leader,
@@ -140,7 +139,7 @@ public record HistoryEvent(
                 group,
                 Roles.NONE,
                 Roles.NONE,
-                "operator",
+                EventCause.of(EventCause.Code.OPERATOR),
                 false,
                 Optional.empty(),
                 Optional.empty(),

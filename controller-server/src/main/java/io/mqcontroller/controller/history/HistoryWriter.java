@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.history;
 
+import io.mqcontroller.controller.history.EventCause.Code;
 import io.mqcontroller.controller.history.HistoryEvent.Decided;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.history.HistoryEvent.Operation;
@@ -13,7 +14,6 @@ import io.mqcontroller.raft.core.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,14 +45,14 @@ public final class HistoryWriter {
             GroupKey group,
             Roles before,
             Roles after,
-            String cause,
+            EventCause cause,
             boolean unclean,
             Optional<Operation> operation) {
-        Change(Kind kind, GroupKey group, Roles before, Roles after, String cause, boolean unclean) {
+        Change(Kind kind, GroupKey group, Roles before, Roles after, EventCause cause, boolean unclean) {
             this(kind, group, before, after, cause, unclean, Optional.empty());
         }
 
-        Change(Kind kind, GroupKey group, Roles before, Roles after, String cause) {
+        Change(Kind kind, GroupKey group, Roles before, Roles after, EventCause cause) {
             this(kind, group, before, after, cause, false);
         }
     }
@@ -67,7 +67,7 @@ public final class HistoryWriter {
                 Optional.empty(),
                 Roles.NONE,
                 Roles.NONE,
-                "elected by the controllers",
+                EventCause.of(Code.LEADER_ELECTED),
                 false,
                 Optional.empty(),
                 Optional.of(leader),
@@ -183,7 +183,7 @@ public final class HistoryWriter {
         Optional<Change> changeBy(MetadataRecord record) {
             if (record instanceof MetadataRecord.MasterChanged changed) {
                 Roles after = new Roles(changed.master(), changed.masterEpoch(), changed.syncStateSet());
-                String cause = changed.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                EventCause cause = EventCause.of(changed.reason());
                 Roles before = replace(changed.group(), after);
                 return Optional.of(
                         new Change(Kind.MASTER_CHANGED, changed.group(), before, after, cause, changed.unclean()));
@@ -195,7 +195,7 @@ public final class HistoryWriter {
                         Kind.SYNC_STATE_SET_CHANGED, changed.group(), before, after, causeOf(changed, before)));
             } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
                 Roles roles = rolesOf(removed.group());
-                String cause = "operator removed " + SyncStateSet.describe(removed.ids());
+                EventCause cause = new EventCause(Code.REPLICAS_REMOVED, SyncStateSet.describe(removed.ids()));
                 return Optional.of(new Change(Kind.REPLICAS_REMOVED, removed.group(), roles, roles, cause));
             } else if (record instanceof MetadataRecord.ReplicaDrained drained) {
                 Roles roles = rolesOf(drained.group());
@@ -204,26 +204,26 @@ public final class HistoryWriter {
                         drained.group(),
                         roles,
                         roles,
-                        "operator",
+                        EventCause.of(Code.OPERATOR),
                         false,
                         Optional.of(Operation.of(drained.id()))));
             } else if (record instanceof MetadataRecord.GroupRemoved removed) {
                 Roles before = replace(removed.group(), Roles.NONE);
-                return Optional.of(
-                        new Change(Kind.GROUP_REMOVED, removed.group(), before, Roles.NONE, "operator removed it"));
+                return Optional.of(new Change(
+                        Kind.GROUP_REMOVED, removed.group(), before, Roles.NONE, EventCause.of(Code.GROUP_REMOVED)));
             }
             return Optional.empty();
         }
 
-        private String causeOf(MetadataRecord.SyncStateSetChanged changed, Roles before) {
+        private EventCause causeOf(MetadataRecord.SyncStateSetChanged changed, Roles before) {
             Set<BrokerId> old = before.syncStateSet().members();
             Set<BrokerId> fresh = changed.syncStateSet().members();
             if (shrunk.contains(changed.group())) {
-                return "operator removed a replica";
+                return EventCause.of(Code.MEMBER_REMOVED);
             } else if (old.equals(fresh)) {
-                return "a replica that should join is not alive, or has another log";
+                return EventCause.of(Code.JOIN_REJECTED);
             }
-            return fresh.containsAll(old) ? "slave caught up" : "slave is behind";
+            return EventCause.of(fresh.containsAll(old) ? Code.SLAVE_CAUGHT_UP : Code.SLAVE_BEHIND);
         }
 
         private Roles replace(GroupKey key, Roles after) {

@@ -25,7 +25,7 @@ final class ProblemSentence {
             return summary(
                     "NO_LEADER",
                     Severity.CRITICAL,
-                    "No controller leads: masters go on, but none that dies is replaced",
+                    "The controllers have no leader, so no failover is possible",
                     0,
                     0,
                     groups,
@@ -70,9 +70,9 @@ final class ProblemSentence {
 
     private static String what(Effect effect, boolean single) {
         return switch (effect) {
-            case NO_WRITES -> single ? "takes no writes" : "take no writes";
-            case NO_FIRST_MASTER -> single ? "waits for its first master" : "wait for their first master";
-            case DAMAGED_LOG -> single ? "has a damaged log" : "have a damaged log";
+            case NO_WRITES -> single ? "accepts no writes" : "accept no writes";
+            case NO_FIRST_MASTER -> single ? "is waiting for its first master" : "are waiting for their first master";
+            case DAMAGED_LOG -> single ? "has a corrupt commit log" : "have a corrupt commit log";
             case NO_SUCCESSOR ->
                 single ? "has no replica that could take over" : "have no replica that could take over";
             case DUPLICATE_IDENTITY ->

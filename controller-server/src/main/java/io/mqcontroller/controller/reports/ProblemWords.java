@@ -74,25 +74,24 @@ final class ProblemWords {
     private String text(Collection<BrokerId> mentioned) {
         return switch (problem.reason()) {
             case NO_MASTER ->
-                "has no master, so it takes no writes: no replica that has all acknowledged messages can be elected"
+                "has no master, so it accepts no writes: no replica that has all acknowledged messages can be elected"
                         + states(mentioned);
             case ELECTION_WAITS ->
-                "has lost its master; another replica is elected as soon as the old master surely takes no writes";
+                "has lost its master; another replica will be elected once the old master can no longer accept writes";
             case MASTER_NOT_CONFIRMED ->
-                "may take no writes: its recorded master " + master()
+                "may not be accepting writes: its recorded master " + master()
                         + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
             case IDENTITY_CONFLICT ->
-                "takes writes, but a second broker runs with the identity of " + ids(mentioned) + ", and is rejected";
-            case REPLICA_UNFIT -> "takes writes, and others could take over, but " + ids(mentioned) + " is not fit to";
+                "accepts writes, but a second broker uses the identity of " + ids(mentioned) + " and is rejected";
+            case REPLICA_UNFIT ->
+                "accepts writes and can fail over, but " + idsAre(mentioned) + " unfit to become master";
             case FIRST_ELECTION_WAITS -> "has not had a master yet" + states(mentioned);
-            case LOG_DAMAGED -> "has damaged data in the log of " + ids(mentioned);
+            case LOG_DAMAGED -> "has corrupt data in the commit log of " + ids(mentioned);
             case NO_OTHER_IN_SYNC ->
-                "takes writes, but no replica could take over from master " + master() + states(mentioned);
-            case ONE_REPLICA -> "takes writes, but has one replica only: nothing could take over from it";
-            case REPLICA_DEAD -> "takes writes, and others could take over, but " + ids(mentioned) + " is dead";
-            case REPLICA_NOT_IN_SYNC ->
-                "takes writes, and others could take over, but " + ids(mentioned)
-                        + " does not have all acknowledged messages";
+                "accepts writes, but no replica could take over from master " + master() + states(mentioned);
+            case ONE_REPLICA -> "accepts writes, but has only one replica, so it cannot fail over";
+            case REPLICA_DEAD -> "accepts writes and can fail over, but " + idsAre(mentioned) + " down";
+            case REPLICA_NOT_IN_SYNC -> "accepts writes and can fail over, but " + idsAre(mentioned) + " out of sync";
         };
     }
 
@@ -113,7 +112,7 @@ final class ProblemWords {
     private String state(BrokerId id) {
         ReplicaReport report = problem.live().of(id);
         if (!report.alive()) {
-            return "dead";
+            return "down";
         }
         return switch (report.fitness()) {
             case UNFIT -> "alive, but unfit";
@@ -124,14 +123,19 @@ final class ProblemWords {
     }
 
     private static String ids(Collection<BrokerId> ids) {
-        return "replica " + ids.stream().map(BrokerId::toString).collect(Collectors.joining(", "));
+        return (ids.size() == 1 ? "replica " : "replicas ")
+                + ids.stream().map(BrokerId::toString).collect(Collectors.joining(", "));
+    }
+
+    private static String idsAre(Collection<BrokerId> ids) {
+        return ids(ids) + (ids.size() == 1 ? " is" : " are");
     }
 
     private List<Step> steps(Collection<BrokerId> mentioned) {
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(
                 Kind.LOOK,
-                "See which replicas are alive and in sync, and what is in the way.",
+                "Check which replicas are alive and in sync, and what prevents an election.",
                 "mqctl group describe " + name,
                 ""));
         List<BrokerId> dead =
@@ -148,14 +152,14 @@ final class ProblemWords {
                         .findFirst()
                         .ifPresent(id -> steps.add(new Step(
                                 Kind.FORESEE_FIRST_ELECTION,
-                                "All its replicas run already: see what would be lost if one were elected now.",
+                                "If all replicas of the group are running, check what an election would lose now.",
                                 "mqctl group elect " + name + " --to " + id + " --dry-run",
                                 "")));
             }
             case LOG_DAMAGED ->
                 mentioned.forEach(id -> steps.add(new Step(
                         Kind.REPAIR_LOG,
-                        "Have replica " + id + " copy what is damaged once more. Look at its disk, too.",
+                        "Have replica " + id + " replicate the corrupt range again, and check its disk.",
                         "mqctl group repair " + name + " --id " + id,
                         "")));
             case NO_OTHER_IN_SYNC, REPLICA_DEAD -> {
@@ -170,7 +174,7 @@ final class ProblemWords {
                         ""));
                 steps.add(new Step(
                         Kind.EXPECT_ONE_REPLICA,
-                        "It is meant to have one replica: say so, and this is no problem any more.",
+                        "If one replica is intended, declare that to clear this problem.",
                         "mqctl group expect " + name + " --replicas 1",
                         ""));
             }
@@ -192,16 +196,20 @@ final class ProblemWords {
             String where = dead.stream()
                     .map(id -> id + " at " + group.replicas().get(id).address())
                     .collect(Collectors.joining(", "));
-            steps.add(new Step(Kind.START_REPLICAS, "Start the dead brokers again: " + where + ".", "", ""));
+            steps.add(new Step(
+                    Kind.START_REPLICAS,
+                    (dead.size() == 1 ? "Restart broker " : "Restart brokers ") + where + ".",
+                    "",
+                    ""));
         }
     }
 
     private void remove(List<Step> steps, Collection<BrokerId> dead) {
         dead.forEach(id -> steps.add(new Step(
                 Kind.REMOVE_REPLICA,
-                "Only if replica " + id + " is lost for good: remove it, or start an empty broker in its place.",
+                "Only if replica " + id + " is lost permanently: remove it, or start an empty broker in its place.",
                 "mqctl group clean " + name + " " + id + " --yes",
-                "What only this replica has is given up; it never comes back under its id.")));
+                "Messages that only this replica has are lost. The replica cannot return under the same id.")));
     }
 
     private void afterLossOfAll(List<Step> steps) {
@@ -213,7 +221,8 @@ final class ProblemWords {
                 .filter(id -> !candidates.isClean(id))
                 .ifPresent(id -> steps.add(new Step(
                         Kind.ELECT_WITH_LOSS,
-                        "Only if the replicas that have everything are lost permanently: elect the longest log.",
+                        "Only if all in-sync replicas are lost permanently: elect the replica with the longest"
+                                + " commit log.",
                         "mqctl group elect " + name + " --to " + id + " --may-lose --yes",
                         "Acknowledged messages that the new master lacks are lost.")));
         boolean othersLive = group.replicas().keySet().stream()
@@ -222,21 +231,21 @@ final class ProblemWords {
         if (othersLive) {
             steps.add(new Step(
                     Kind.ALLOW_UNCLEAN_ELECTION,
-                    "Only if the replicas that have everything are lost for good: let another one be elected.",
+                    "Only if all in-sync replicas are lost permanently: allow an unclean election.",
                     "mqctl config set enableElectUncleanMaster true --yes",
-                    "Acknowledged messages that the new master lacks are lost. It holds for all groups."));
+                    "Acknowledged messages that the new master lacks are lost. The setting applies to all groups."));
             steps.add(new Step(
                     Kind.FORBID_UNCLEAN_ELECTION,
-                    "As soon as the group has a master, forbid that again.",
+                    "As soon as the group has a master, disable unclean elections again.",
                     "mqctl config set enableElectUncleanMaster false",
                     ""));
         }
         if (group.replicas().keySet().stream().noneMatch(problem.live()::isAlive)) {
             steps.add(new Step(
                     Kind.REMOVE_GROUP,
-                    "Only if the group is not needed any more: remove it.",
+                    "Only if the group is no longer needed: remove it.",
                     "mqctl group clean " + name + " --all --yes",
-                    "The controllers forget the group for good."));
+                    "The controllers delete their record of the group permanently."));
         }
     }
 

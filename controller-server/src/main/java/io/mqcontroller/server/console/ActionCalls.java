@@ -50,7 +50,7 @@ final class ActionCalls {
 
     /** Makes a replica the master. Writes pause until it has everything, and go on with it. */
     CompletionStage<Answer> switchOver(Request request) {
-        return act(request, "switch_over", ActionTarget::isReplica, "cluster, name and broker are needed", target -> {
+        return act(request, "switch_over", ActionTarget::isReplica, "cluster, name and broker are required", target -> {
             SwitchOver wanted = new SwitchOver(
                     target.ref(),
                     target.broker().orElseThrow(),
@@ -59,7 +59,8 @@ final class ActionCalls {
                     false);
             return answerTo(
                     actions.switchedOver(service.switchOver(wanted), wanted, signIn.actor(request)),
-                    elected -> elected.changed() ? "it is master now" : "it was master already");
+                    elected ->
+                            elected.changed() ? "the replica is now the master" : "the replica was already the master");
         });
     }
 
@@ -78,7 +79,7 @@ final class ActionCalls {
                 request,
                 what,
                 target -> target.isReplica() || target.isMachine(),
-                "cluster, name and broker, or machine are needed",
+                "cluster, name and broker, or machine are required",
                 target -> {
                     Optional<String> refusal = ControllerMembership.refusalOfDrain(
                             sources.withoutDrain().get());
@@ -96,14 +97,16 @@ final class ActionCalls {
         int count = done.replicas().size();
         String replicas = count == 1 ? "1 replica is " : count + " replicas are ";
         if (!drained) {
-            return replicas + "drained no more";
+            return replicas + "undrained";
         }
         List<Drained.One> masters =
                 done.replicas().stream().filter(Drained.One::master).toList();
         StringBuilder text = new StringBuilder(replicas + "drained");
         if (!masters.isEmpty()) {
-            text.append("; ").append(masters.size()).append(masters.size() == 1 ? " is" : " are");
-            text.append(" master still, and handed over one after the other");
+            text.append("; ")
+                    .append(masters.size())
+                    .append(masters.size() == 1 ? " is still a master" : " are still masters");
+            text.append(" and will be switched over");
         }
         masters.stream()
                 .filter(master -> !master.hindrance().isEmpty())
@@ -115,7 +118,7 @@ final class ActionCalls {
 
     /** Elects a master for a group without a living one: the best replica, or the one that the request names. */
     CompletionStage<Answer> elect(Request request) {
-        return act(request, "elect", ActionTarget::isGroup, "cluster and name are needed", target -> {
+        return act(request, "elect", ActionTarget::isGroup, "cluster and name are required", target -> {
             GroupQuery query = new GroupQuery(
                     target.group().orElseThrow().cluster(),
                     target.group().orElseThrow().brokerName(),
@@ -124,7 +127,7 @@ final class ActionCalls {
             return service.groups(query).thenCompose(reply -> {
                 if (reply instanceof Reply.Done<GroupDetails.Page> page
                         && page.value().groups().stream().anyMatch(ActionCalls::hasLivingMaster)) {
-                    return said(409, "the group has a master that is alive; switch over, if another one is to be it");
+                    return said(409, "the group has a live master; use a switchover to change it");
                 }
                 ElectMaster wanted = new ElectMaster(
                         target.ref(), target.broker(), target.broker().isPresent());
@@ -144,7 +147,7 @@ final class ActionCalls {
     private static String describe(Elected elected) {
         String master = elected.view().group().master().map(BrokerId::toString).orElse("nobody");
         return elected.changed()
-                ? "broker " + master + " is master now, under epoch "
+                ? "broker " + master + " is now the master, under epoch "
                         + elected.view().group().masterEpoch()
                 : "nothing has changed: broker " + master + " is master";
     }
@@ -187,9 +190,9 @@ final class ActionCalls {
                     } else if (reply instanceof Reply.Refused<T> refused) {
                         return ConsoleCalls.said(409, refused.message());
                     } else if (reply instanceof Reply.NotLeader<T>) {
-                        return ConsoleCalls.said(409, "this controller does not lead; open the leader's page");
+                        return ConsoleCalls.said(409, "this controller is not the leader; open the leader's console");
                     }
-                    return ConsoleCalls.said(503, "nobody knows whether it was done; look at the group");
+                    return ConsoleCalls.said(503, "the outcome is unknown; check the state of the group");
                 },
                 thread);
     }

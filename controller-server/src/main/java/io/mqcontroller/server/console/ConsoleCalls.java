@@ -42,7 +42,7 @@ final class ConsoleCalls {
         }
         return feed.state().handle((state, failure) -> {
             if (failure != null) {
-                return said(503, "the controller is too busy to say how it is; ask again");
+                return said(503, "the controller is too busy to report its state; try again");
             }
             return request.takesGzip()
                     ? new Answer(200, JSON, state.gzipped(), Map.of("Content-Encoding", "gzip"))
@@ -53,7 +53,7 @@ final class ConsoleCalls {
     /** Streams the changes since {@code Last-Event-ID}, which a browser sends when it reconnects, or else since {@code after}. */
     Optional<Answer> events(Request request, Outlet outlet) {
         if (feed.isFull()) {
-            return Optional.of(said(503, "too many watch already"));
+            return Optional.of(said(503, "too many consoles are connected; close one and try again"));
         }
         String last = request.header("Last-Event-ID");
         feed.watch(last.isEmpty() ? request.parameter("after") : last, outlet);
@@ -67,7 +67,7 @@ final class ConsoleCalls {
         }
         GroupQuery query = new GroupQuery(request.parameter("cluster"), request.parameter("name"), Optional.empty(), 1);
         if (query.cluster().isEmpty() || query.brokerName().isEmpty()) {
-            return CompletableFuture.completedFuture(said(400, "cluster and name are needed"));
+            return CompletableFuture.completedFuture(said(400, "cluster and name are required"));
         }
         return sources.service()
                 .groups(query)
@@ -86,7 +86,8 @@ final class ConsoleCalls {
 
     private static Answer answerOfLeader(Optional<GroupsReply> told) {
         return told.map(ConsoleCalls::answer)
-                .orElseGet(() -> said(409, "only the leader knows more, and it does not answer this controller"));
+                .orElseGet(() -> said(
+                        409, "the details are unavailable because the leader is not responding to this controller"));
     }
 
     /** Answers with the events of one group, and how far its replicas were behind. */
@@ -101,7 +102,7 @@ final class ConsoleCalls {
     private Answer answer(Reply<GroupDetails.Page> reply) {
         return reply instanceof Reply.Done<GroupDetails.Page> done
                 ? answer(GroupDetailsAnswers.of(done.value(), sources.problems(), ""))
-                : said(503, "the controller can't say now; ask again");
+                : said(503, "the controller cannot respond now; try again");
     }
 
     private static Answer answer(GroupsReply told) {
@@ -124,7 +125,7 @@ final class ConsoleCalls {
     }
 
     static Answer onlyReads() {
-        Answer refusal = said(405, "only GET and HEAD");
+        Answer refusal = said(405, "only GET and HEAD are allowed");
         return new Answer(405, refusal.contentType(), refusal.body(), Map.of("Allow", "GET, HEAD"));
     }
 

@@ -95,7 +95,7 @@ final class ConsoleFeed {
         CompletableFuture<PageState> state = new CompletableFuture<>();
         if (waitingForState.incrementAndGet() > MAX_WAITING_FOR_STATE) {
             waitingForState.decrementAndGet();
-            state.completeExceptionally(new RejectedExecutionException("too many wait for the state already"));
+            state.completeExceptionally(new RejectedExecutionException("too many requests are waiting for the state"));
             return state;
         }
         state.whenComplete((text, failure) -> waitingForState.decrementAndGet());

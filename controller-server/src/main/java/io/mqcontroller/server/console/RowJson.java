@@ -86,7 +86,9 @@ final class RowJson {
         writeIds(json, "setBefore", event.before().syncStateSet().members());
         writeIds(json, "set", event.after().syncStateSet().members());
         json.writeNumberField("setEpoch", event.after().syncStateSet().epoch());
-        json.writeStringField("cause", event.cause());
+        json.writeStringField("cause", event.cause().text());
+        json.writeStringField("causeCode", event.cause().code().name());
+        json.writeStringField("causeDetail", event.cause().detail());
         json.writeBooleanField("unclean", event.unclean());
         if (event.operation().isPresent()) {
             write(json, event.operation().get());

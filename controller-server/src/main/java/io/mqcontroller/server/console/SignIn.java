@@ -74,14 +74,15 @@ final class SignIn {
                 sessions.end(token(request));
                 return CompletableFuture.completedFuture(withCookie(request, state(Optional.empty()), "", 0));
             default:
-                return CompletableFuture.completedFuture(ConsoleCalls.said(405, "only GET, POST and DELETE"));
+                return CompletableFuture.completedFuture(
+                        ConsoleCalls.said(405, "only GET, POST and DELETE are allowed"));
         }
     }
 
     /** The answer to an action that is not allowed; empty if it is. */
     Optional<Answer> refusalOfAction(Request request) {
         if (!request.method().equals("POST")) {
-            return Optional.of(ConsoleCalls.said(405, "only POST"));
+            return Optional.of(ConsoleCalls.said(405, "only POST is allowed"));
         }
         Optional<Answer> refusal = refusal(request);
         Optional<Caller> who = whoIs(request);
@@ -89,7 +90,7 @@ final class SignIn {
             return Optional.of(ConsoleCalls.said(401, "sign in first"));
         }
         return refusal.isEmpty() && !Right.OPERATE.isHeldBy(who.get().role())
-                ? Optional.of(ConsoleCalls.said(403, who.get().name() + " may only look"))
+                ? Optional.of(ConsoleCalls.said(403, who.get().name() + " has read-only permission"))
                 : refusal;
     }
 
@@ -169,12 +170,12 @@ final class SignIn {
     }
 
     private static Answer retryAfter(long seconds) {
-        Answer wait = ConsoleCalls.said(429, "a wrong password was given just now; wait " + seconds + " s");
+        Answer wait = ConsoleCalls.said(429, "a recent sign-in failed; try again in " + seconds + " s");
         return new Answer(429, wait.contentType(), wait.body(), Map.of("Retry-After", Long.toString(seconds)));
     }
 
     private static Answer wrongPassword() {
-        return ConsoleCalls.said(403, "this is not the password");
+        return ConsoleCalls.said(403, "wrong user name or password");
     }
 
     /** Who acts, for the history: with the password alone the address says more. */
@@ -193,14 +194,14 @@ final class SignIn {
     private Optional<Answer> refusal(Request request) {
         if (!isPossible()) {
             return Optional.of(ConsoleCalls.said(
-                    403, "this console only reads: neither consolePasswordFile nor initAuthenticationUser is set"));
+                    403, "this console is read-only: neither consolePasswordFile nor initAuthenticationUser is set"));
         }
         if (!request.header("Content-Type").equals("application/json")) {
-            return Optional.of(ConsoleCalls.said(415, "only application/json"));
+            return Optional.of(ConsoleCalls.said(415, "the content type must be application/json"));
         }
         String origin = request.header("Origin");
         if (!origin.equals("http://" + request.header("Host")) && !origin.equals("https://" + request.header("Host"))) {
-            return Optional.of(ConsoleCalls.said(403, "only from this controller's own page"));
+            return Optional.of(ConsoleCalls.said(403, "actions are accepted only from this controller's own console"));
         }
         return Optional.empty();
     }

@@ -28,10 +28,12 @@ public final class Health {
      */
     public static List<HealthCheck> live(EventLoops loops, BooleanSupplier loopRunning) {
         return List.of(
-                new HealthCheck("controller_loop", () -> failure(loopRunning.getAsBoolean(), "the loop has ended")),
+                new HealthCheck(
+                        "controller_loop",
+                        () -> failure(loopRunning.getAsBoolean(), "the controller loop has stopped")),
                 new HealthCheck(
                         "event_loops",
-                        () -> failure(turnInTime(loops), "no turn within " + EVENT_LOOP_TIMEOUT_MS + " ms")));
+                        () -> failure(turnInTime(loops), "no response within " + EVENT_LOOP_TIMEOUT_MS + " ms")));
     }
 
     /**
@@ -49,14 +51,15 @@ public final class Health {
             Path store) {
         AtomicBoolean caughtUp = new AtomicBoolean();
         List<HealthCheck> checks = new ArrayList<>(live);
-        checks.add(new HealthCheck("not_stopping", () -> failure(!stopping.getAsBoolean(), "it was told to stop")));
-        checks.add(new HealthCheck("not_drained", () -> failure(!drained.getAsBoolean(), "it is being drained")));
+        checks.add(new HealthCheck(
+                "not_stopping", () -> failure(!stopping.getAsBoolean(), "the controller is shutting down")));
+        checks.add(new HealthCheck("not_drained", () -> failure(!drained.getAsBoolean(), "the controller is drained")));
         checks.add(new HealthCheck("member", () -> whetherMember(member.get())));
         checks.add(new HealthCheck(
                 "leader",
                 () -> failure(
                         status.get().leader().isPresent(),
-                        "no leader is known: is a majority of the controllers up?")));
+                        "no leader is known; check that a majority of the controllers is running")));
         checks.add(new HealthCheck("store", () -> whetherWhole(status.get())));
         checks.add(new HealthCheck("caught_up", () -> whetherCaughtUp(status.get(), caughtUp)));
         checks.add(new HealthCheck("disk_space", () -> whetherRoom(store)));
@@ -67,13 +70,13 @@ public final class Health {
         return switch (state) {
             case VOTER, LEARNER -> Optional.empty();
             case FORMING ->
-                Optional.of("the store is new, and not enough of the other controllers have answered: are they up?");
-            case WAITING_TO_JOIN -> Optional.of("it waits to be added to the cluster");
+                Optional.of("the store is new, and too few other controllers have responded; check that they"
+                        + " are running");
+            case WAITING_TO_JOIN -> Optional.of("the controller is waiting to be added to the cluster");
             case STORE_LOST ->
-                Optional.of(
-                        "the others know it with another store, which is lost: remove it from the cluster, and add it"
-                                + " again under a new id");
-            case REMOVED -> Optional.of("it was removed from the cluster");
+                Optional.of("the controller has lost the store that it joined with; remove it from the cluster and"
+                        + " add it again under a new id");
+            case REMOVED -> Optional.of("the controller was removed from the cluster");
         };
     }
 
@@ -84,8 +87,8 @@ public final class Health {
     private static Optional<String> whetherWhole(RaftStatus status) {
         return failure(
                 !status.health().recovering(),
-                "the store was damaged and is being filled from the leader; without a leader, more than half of the"
-                        + " controllers are gone or damaged: see docs/runbooks/ControllerStoreRecovering.md");
+                "the store was corrupt and is being restored from the leader; if there is no leader, a"
+                        + " majority of the controllers is down or corrupt: see docs/runbooks/ControllerStoreRecovering.md");
     }
 
     /** Whether the controller has caught up once since its start. Later it may always be a few entries behind. */
@@ -98,14 +101,14 @@ public final class Health {
                 status.leader().isPresent()
                         ? "applied " + status.appliedIndex() + " of " + status.commitIndex()
                                 + " entries since the start"
-                        : "no leader has said since the start how far it has to come");
+                        : "no leader has reported the commit index since this controller started");
     }
 
     private static Optional<String> whetherRoom(Path store) {
         long freeBytes = store.toFile().getUsableSpace();
         return failure(
                 freeBytes >= LEAST_FREE_BYTES,
-                freeBytes + " bytes are left on the disk of " + store + ", " + LEAST_FREE_BYTES + " are the least");
+                freeBytes + " bytes are free on the disk of " + store + "; the minimum is " + LEAST_FREE_BYTES);
     }
 
     private static boolean turnInTime(EventLoops loops) {

@@ -134,10 +134,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         } else if (call != null) {
             call(context, call, request);
         } else if (page == null && stream == null) {
-            done(context, request, Answer.text(404, "no such page; there are " + site.paths() + "\n"));
+            done(context, request, Answer.text(404, "page not found; available paths: " + site.paths() + "\n"));
         } else if (!reads) {
             Map<String, String> allowed = Map.of(HttpHeaderNames.ALLOW.toString(), "GET, HEAD");
-            Answer refusal = Answer.text(405, "only GET and HEAD\n");
+            Answer refusal = Answer.text(405, "only GET and HEAD are allowed\n");
             done(context, request, new Answer(405, refusal.contentType(), refusal.body(), allowed));
         } else if (page != null) {
             show(context, page, request);
@@ -163,7 +163,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         try {
             worker.execute(() -> done(context, request, answer(page, query, request.path())));
         } catch (RejectedExecutionException e) {
-            done(context, request, Answer.text(503, "too many requests wait already\n"));
+            done(context, request, Answer.text(503, "too many requests are pending; try again later\n"));
             context.close();
         }
     }
@@ -194,7 +194,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
 
     private static Answer failed(String path, Throwable cause) {
         LOG.warn("event=http_page_failed path={}", path, cause);
-        return Answer.text(500, "this page could not be made; the log of the controller says why\n");
+        return Answer.text(500, "cannot generate this page; see the controller's log\n");
     }
 
     /** Goes on with the next request when the other side has taken this answer: it may read nothing. From any thread. */

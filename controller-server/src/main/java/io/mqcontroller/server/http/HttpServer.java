@@ -53,7 +53,7 @@ public final class HttpServer implements AutoCloseable {
         if (!bound.isSuccess()) {
             worker.shutdownNow();
             throw new IOException(
-                    "can't listen for HTTP on " + host + ":" + port + " (httpListenHost, httpListenPort): "
+                    "cannot listen for HTTP on " + host + ":" + port + " (httpListenHost, httpListenPort): "
                             + bound.cause().getMessage(),
                     bound.cause());
         }

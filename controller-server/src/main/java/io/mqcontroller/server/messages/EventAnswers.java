@@ -52,7 +52,7 @@ public final class EventAnswers {
                 .setMaster(event.after().master().map(BrokerId::value).orElse(0L))
                 .setMasterEpoch(event.after().masterEpoch())
                 .setSyncStateSetEpoch(event.after().syncStateSet().epoch())
-                .setCause(event.cause())
+                .setCause(event.cause().text())
                 .setUnclean(event.unclean())
                 .setLeader(event.leader().map(NodeId::value).orElse(""));
         event.group().ifPresent(key -> message.setGroup(GroupDetailsAnswers.nameOf(key)));

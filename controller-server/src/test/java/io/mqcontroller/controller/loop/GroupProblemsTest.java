@@ -58,7 +58,7 @@ class GroupProblemsTest {
 
         ProblemReport report = report();
 
-        assertEquals("1 of 2 groups takes no writes: a", report.summary().text());
+        assertEquals("1 of 2 groups accepts no writes: a", report.summary().text());
         assertEquals("NO_WRITES", report.summary().code());
         assertEquals(1, report.summary().critical());
         assertEquals(1, report.summary().info());
@@ -67,7 +67,7 @@ class GroupProblemsTest {
                 List.of(Reason.NO_MASTER, Reason.REPLICA_DEAD),
                 report.worst().stream().map(ExplainedProblem::reason).toList());
         ExplainedProblem worst = report.worst().get(0);
-        assertTrue(worst.text().contains("replica 1 is dead"), worst.text());
+        assertTrue(worst.text().contains("replica 1 is down"), worst.text());
         assertEquals("/runbooks/BrokerGroupWithoutMaster", worst.runbook());
         assertEquals(
                 List.of("mqctl group describe C/a", "mqctl group clean C/a --all --yes"), commands(worst), "by harm");

@@ -49,7 +49,7 @@ class HistoryTest {
 
         assertEquals(Optional.of(new BrokerId(1)), election.before().master());
         assertEquals(Optional.of(new BrokerId(2)), election.after().master());
-        assertEquals("master dead", election.cause());
+        assertEquals("master dead", election.cause().text());
         assertEquals(CoreHarness.ids(1, 2), election.before().syncStateSet().members());
         assertEquals(CoreHarness.ids(2), election.after().syncStateSet().members());
         List<String> inputs = election.decision().orElseThrow().inputs();
@@ -72,7 +72,7 @@ class HistoryTest {
         h.pass(2_000);
 
         HistoryEvent back = last(Kind.MASTER_CHANGED);
-        assertEquals("master missing", back.cause());
+        assertEquals("master missing", back.cause().text());
         assertTrue(back.decision().orElseThrow().durationMs().orElseThrow() >= 4_000, back.toString());
     }
 
@@ -80,7 +80,7 @@ class HistoryTest {
     void aChangeOfTheSetIsToldWithItsCause() {
         h.group("g", 2);
         HistoryEvent grown = last(Kind.SYNC_STATE_SET_CHANGED);
-        assertEquals("slave caught up", grown.cause());
+        assertEquals("slave caught up", grown.cause().text());
         assertEquals(CoreHarness.ids(1), grown.before().syncStateSet().members());
         assertEquals(CoreHarness.ids(1, 2), grown.after().syncStateSet().members());
 
@@ -91,12 +91,13 @@ class HistoryTest {
                         CoreHarness.ids(1),
                         h.group("g").syncStateSet().epoch())
                 .value();
-        assertEquals("slave is behind", last(Kind.SYNC_STATE_SET_CHANGED).cause());
+        assertEquals(
+                "slave is behind", last(Kind.SYNC_STATE_SET_CHANGED).cause().text());
 
         h.kill(h.broker("g", 2));
         h.pass(1_000);
         h.clean("g", false, 2).value();
-        assertEquals("operator removed {2}", last(Kind.REPLICAS_REMOVED).cause());
+        assertEquals("operator removed {2}", last(Kind.REPLICAS_REMOVED).cause().text());
     }
 
     @Test
@@ -111,7 +112,7 @@ class HistoryTest {
         assertEquals(Optional.of(CoreHarness.key("g")), begun.group());
         assertEquals(
                 Optional.of(new BrokerId(2)), begun.operation().orElseThrow().replica());
-        assertEquals("operator", begun.cause());
+        assertEquals("operator", begun.cause().text());
         assertEquals(Optional.of(new BrokerId(1)), begun.after().master());
         assertEquals(1, of(Kind.REPLICA_UNDRAINED).size());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.GroupKey;
@@ -251,7 +252,7 @@ class OperatorRequestsTest {
                 Optional.of(new GroupKey("C", group)),
                 roles,
                 roles,
-                "master dead",
+                EventCause.of(EventCause.Code.MASTER_DEAD),
                 false,
                 Optional.of(new HistoryEvent.Decided(List.of("2, in sync: alive"), OptionalLong.of(120))),
                 Optional.empty(),

@@ -126,7 +126,7 @@ class ConsoleTest {
             assertTrue(groups.contains("\"master\":2,\"masterEpoch\":2,\"syncStateSet\":[2]"), groups);
             String told = events.next("history").data();
             assertTrue(told.contains("\"masterBefore\":1,\"master\":2"), told);
-            assertTrue(told.contains("\"cause\":\"master dead\""), told);
+            assertTrue(told.contains("\"cause\":\"master dead\",\"causeCode\":\"MASTER_DEAD\""), told);
             assertTrue(told.contains("\"durationMs\":12"), told);
 
             cluster.setLife(GROUP, 3, new Life(false, -1, -1, ""));

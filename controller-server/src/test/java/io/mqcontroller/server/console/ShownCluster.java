@@ -3,6 +3,7 @@ package io.mqcontroller.server.console;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
+import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.history.HistoryEvent.Roles;
@@ -170,7 +171,7 @@ final class ShownCluster implements AutoCloseable {
                 Optional.of(key),
                 before,
                 after,
-                "master dead",
+                EventCause.of(ElectionReason.MASTER_DEAD),
                 false,
                 Optional.of(new HistoryEvent.Decided(List.of("2: alive"), OptionalLong.of(12))),
                 Optional.empty(),

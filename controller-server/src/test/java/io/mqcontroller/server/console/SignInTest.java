@@ -139,7 +139,7 @@ class SignInTest {
         String cookie = signIn();
         HttpResponse<String> drained = post("/api/v1/drain", "{\"machine\":\"10.0.0.1\"}", cookie);
         assertEquals(
-                "{\"message\":\"1 replica is drained; 1 is master still, and handed over one after the other\"}",
+                "{\"message\":\"1 replica is drained; 1 is still a master and will be switched over\"}",
                 drained.body());
         Drain asked = (Drain) cluster.service.calls.get(0);
         assertEquals("10.0.0.1", asked.machine());
@@ -164,7 +164,7 @@ class SignInTest {
     void aMasterIsElectedOnlyWhereNoneIsAlive() throws Exception {
         String cookie = signIn();
         HttpResponse<String> elected = post("/api/v1/elect", "{\"cluster\":\"C\",\"name\":\"b\"}", cookie);
-        assertEquals("{\"message\":\"broker 1 is master now, under epoch 4\"}", elected.body());
+        assertEquals("{\"message\":\"broker 1 is now the master, under epoch 4\"}", elected.body());
         ElectMaster best = (ElectMaster) cluster.service.calls.get(1);
         assertFalse(best.designate());
         assertEquals(200, post("/api/v1/elect", REPLICA, cookie).statusCode());

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.api.GroupProblem.Effect;
 import io.mqcontroller.controller.api.GroupProblem.Reason;
+import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.reports.ExplainedProblem;
-import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.raft.node.MemberState;
 import io.mqcontroller.server.http.Health;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -52,10 +51,10 @@ class TextsTest {
     }
 
     @Test
-    void eachReasonForAnElectionIsTranslated() throws IOException {
+    void eachCauseOfAnEventIsTranslatedByItsCode() throws IOException {
         table("js/said.js").forEach((language, said) -> {
-            for (ElectionReason reason : ElectionReason.values()) {
-                String cause = reason.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            for (EventCause.Code code : EventCause.Code.values()) {
+                String cause = "CAUSE_" + code;
                 assertFalse(said.getOrDefault(cause, "").isBlank(), cause + " in " + language);
             }
         });
@@ -70,10 +69,8 @@ class TextsTest {
         Stream.of(Why.values()).forEach(why -> codes.add("WHY_" + why));
         Health.ready(List.of(), () -> null, () -> MemberState.VOTER, () -> false, () -> false, FOLDER)
                 .forEach(check -> codes.add("CHECK_" + check.name()));
-        for (Map<String, String> said : table("js/said.js").values()) {
-            codes.removeAll(said.keySet());
-            assertEquals(Set.of(), codes);
-        }
+        codes.removeAll(table("js/said.js").get("zh").keySet());
+        assertEquals(Set.of(), codes);
     }
 
     @Test

@@ -118,7 +118,7 @@ class HttpStreamTest {
             late.complete(Answer.text(200, "late"));
             String all = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int first = all.indexOf("late");
-            int second = all.indexOf("could not be made");
+            int second = all.indexOf("cannot generate");
             assertTrue(first > 0 && second > first && all.endsWith("the page"), all);
         }
     }

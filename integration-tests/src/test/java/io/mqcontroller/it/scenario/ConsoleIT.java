@@ -139,7 +139,8 @@ class ConsoleIT {
             await(
                     "what may happen is said",
                     () -> browser.text("dialog[open]:last-of-type"),
-                    text -> text.contains("Nobody elsewhere can take over now") && text.contains(group.name()));
+                    text -> text.contains("No replica on another machine can take over")
+                            && text.contains(group.name()));
             assertEquals("Cancel", browser.text(":focus"), "Enter alone does no harm");
             browser.press("Enter");
             await("the focus comes back", () -> browser.evaluate(FOCUSED), "drain-machine-127.0.0.1"::equals);
@@ -151,13 +152,13 @@ class ConsoleIT {
             await(
                     "the timeline",
                     () -> browser.text("#events"),
-                    events -> events.contains(leader.id() + " was asked: drain machine 127.0.0.1")
-                            && events.contains("operator at 127.0.0.1:")
+                    events -> events.contains(leader.id() + " received a request: drain machine 127.0.0.1")
+                            && events.contains("operator request from 127.0.0.1:")
                             && events.contains("replica 2 drained"));
             group.broker(1).die();
             group.broker(2).die();
             findAndOpen(group.name());
-            await("why nobody is elected", () -> browser.text(".trouble"), text -> text.startsWith("Nobody can be"));
+            await("why nobody is elected", () -> browser.text(".trouble"), text -> text.startsWith("No master can be"));
             await(
                     "nobody can be elected by hand either",
                     () -> browser.text("[data-action=elect][disabled]"),
@@ -190,7 +191,10 @@ class ConsoleIT {
             assertEquals("Elect broker 1 of " + group.name() + "?", browser.text("dialog[open] h3"));
             browser.click("dialog[open] button.main");
             await("it is master", () -> browser.text("#detail"), text -> text.contains("1, epoch 1"));
-            await("the timeline", () -> browser.text("#events"), events -> events.contains("was asked: elect 1"));
+            await(
+                    "the timeline",
+                    () -> browser.text("#events"),
+                    events -> events.contains("received a request: elect 1"));
             assertEquals(OptionalLong.of(1), group.view().master());
             browser.press("Escape");
         }
@@ -211,7 +215,7 @@ class ConsoleIT {
             await(
                     "what would follow if it died",
                     () -> browser.text("#if-lost"),
-                    text -> text.startsWith("If 127.0.0.1 dies") && text.contains(group.name()));
+                    text -> text.startsWith("If 127.0.0.1 fails") && text.contains(group.name()));
             browser.evaluate("location.hash = '#/nothing'");
             await("there is no such view", () -> browser.text("#lost"), text -> text.contains("#/nothing"));
             browser.evaluate("location.hash = '#/'");
@@ -261,7 +265,7 @@ class ConsoleIT {
             // Nothing tells the browser that the other side stands still. Its clock is moved on, not to wait so long.
             browser.evaluate("(() => { const now = Date.now; Date.now = () => now() + 10_000; })()");
             await("it says so", () -> browser.text("#stale"), text -> text.startsWith("No connection since "));
-            assertEquals("no connection", browser.text("#link"));
+            assertEquals("disconnected", browser.text("#link"));
         } finally {
             leader.process().thaw();
         }

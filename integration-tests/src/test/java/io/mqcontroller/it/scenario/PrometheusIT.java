@@ -145,7 +145,7 @@ class PrometheusIT extends ClusterScenario {
                     "a follower says who leads",
                     60,
                     () -> browser.text("#banner"),
-                    banner -> banner.startsWith(leader.id() + " leads. This is " + follower.id()));
+                    banner -> banner.startsWith(leader.id() + " is the leader. This controller, " + follower.id()));
             cluster.await(
                     "and links to its page",
                     60,

@@ -69,7 +69,7 @@ class StoreCheckTest {
 
         Files.delete(root.resolve("commitlog/00000000000000000000"));
         Files.delete(root.resolve("commitlog/00000000000000004096"));
-        assertRefused("dledger-n0", "but for config/topics.json and config/subscriptionGroup.json");
+        assertRefused("dledger-n0", "copy only config/topics.json and config/subscriptionGroup.json");
     }
 
     @Test

@@ -80,7 +80,12 @@ class StoreReplicationIT {
         String testing = Arrays.stream(own.split(":"))
                 .filter(jar -> jar.matches(".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest)[^/]*\\.jar"))
                 .collect(Collectors.joining(":"));
-        return agent.resolve("test-classes") + ":" + agent.resolve("classes") + ":" + testing + ":"
-                + Checkout.rocketMq(version);
+        return String.join(
+                ":",
+                agent.resolve("test-classes").toString(),
+                agent.resolve("classes").toString(),
+                Checkout.root().resolve("proto/target/classes").toString(),
+                testing,
+                Checkout.rocketMq(version));
     }
 }

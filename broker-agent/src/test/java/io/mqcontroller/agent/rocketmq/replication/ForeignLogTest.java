@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +75,8 @@ class ForeignLogTest extends StoreScenario {
     @Test
     void aForeignMessageThatIsLongerThanTheMastersLogIsRejected() throws Exception {
         slave.lead(1, Set.of(2L));
-        slave.write("b".repeat((int) master.ranges().end()), 1);
+        // With a property, as each message of a broker: a log that ends with zeros may be torn, and proves nothing.
+        slave.write("b".repeat((int) master.ranges().end()), Map.of("CLUSTER", "b"));
 
         slave.follow(master, 1);
 

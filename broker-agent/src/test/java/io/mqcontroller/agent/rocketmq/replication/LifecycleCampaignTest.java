@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs seeded {@linkplain LifecycleRun lifecycles} of a group of real stores. {@code -Dlifecycles=2000} runs so many seeds, and {@code
- * -Dseed=N} begins with that one. A seed fixes the steps, but not the timing of the stores' threads.
+ * -Dseed=N} begins with that one, and {@code -DconcurrentRuns=8} keeps more cores busy. A seed fixes the steps, but not the timing of the stores' threads.
  */
 @Tag("stores")
 class LifecycleCampaignTest {
-    private static final int CONCURRENT_RUNS = 4;
+    private static final int CONCURRENT_RUNS = Integer.getInteger("concurrentRuns", 4);
     private static final int MAX_MUTANT_SEEDS = 20;
 
     @TempDir
@@ -38,13 +38,12 @@ class LifecycleCampaignTest {
             List<Future<Optional<Throwable>>> runs = new ArrayList<>();
             for (int i = 0; i < Integer.getInteger("lifecycles", 8); i++) {
                 long seed = first + i;
-                runs.add(threads.submit(() -> run(seed, Set.of())));
+                runs.add(threads.submit(() -> report(seed, run(seed, Set.of()))));
             }
             for (Future<Optional<Throwable>> run : runs) {
-                run.get().ifPresent(failure -> {
-                    failure.printStackTrace();
-                    failures.add(failure.getMessage().lines().findFirst().orElseThrow());
-                });
+                run.get()
+                        .ifPresent(failure -> failures.add(
+                                failure.getMessage().lines().findFirst().orElseThrow()));
             }
         } finally {
             threads.shutdownNow();
@@ -62,6 +61,12 @@ class LifecycleCampaignTest {
             }
         }
         fail("no consumer noticed in " + MAX_MUTANT_SEEDS + " seeds");
+    }
+
+    /** A long campaign shows its results while it runs. */
+    private static Optional<Throwable> report(long seed, Optional<Throwable> failure) {
+        failure.ifPresentOrElse(Throwable::printStackTrace, () -> System.out.println("seed " + seed + " passed"));
+        return failure;
     }
 
     private Optional<Throwable> run(long seed, Set<QueueMutant> mutants) {

@@ -105,7 +105,8 @@ final class LifecycleModel {
                 long position =
                         result.getMessageBufferList().get(i).getLong(MessageDecoder.MESSAGE_PHYSIC_OFFSET_POSITION);
                 if (position >= unexpiredFrom) {
-                    delivered.add(offset + "@" + position);
+                    // The store skips entries whose messages have expired.
+                    delivered.add(result.getMessageQueueOffset().get(i) + "@" + position);
                 }
             }
             result.release();

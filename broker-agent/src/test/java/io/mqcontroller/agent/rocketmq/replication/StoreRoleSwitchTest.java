@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.store.config.BrokerRole;
-import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,9 +53,8 @@ class StoreRoleSwitchTest extends StoreScenario {
         first.roles().leaveGroup();
 
         assertNull(second.roles().following());
-        assertEquals(
-                HAConnectionState.SHUTDOWN,
-                second.store().getHaService().getHAClient().getCurrentState());
+        assertTrue(((AgentHaClient) second.replication().getHAClient()).isStopped());
+        assertEquals(List.of(), first.replication().getConnectionList());
         assertEquals(
                 List.of("metadata from none as SYNC_MASTER", "withdraw as SYNC_MASTER", "stop writing as SYNC_MASTER"),
                 first.broker().takeSteps());

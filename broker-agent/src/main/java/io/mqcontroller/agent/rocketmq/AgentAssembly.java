@@ -207,7 +207,8 @@ final class AgentAssembly {
         // The topic first: a sync must not come between the check of the permit and the append.
         return List.of(
                 tables.topicHook(),
-                new PermitHook(writes, health, services::areRunning),
+                new PermitHook(
+                        writes, StoreInternals.innermost(broker.getMessageStore()), health, services::areRunning),
                 new SentBackHook(writes),
                 admission.bornHosts());
     }

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.transaction.TransactionalMessageCheckService;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.hook.PutMessageHook;
@@ -14,11 +15,11 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
  * Checks the write permit, and that there is room, before each append of the store: also of messages that the broker writes itself.
- * Services that can't cope with a refusal wait.
+ * Services that can't cope with a refusal wait, also while the store would reject them for {@code minInSyncReplicas}.
  *
  * @param servicesRun see {@link MasterServices}
  */
-public record PermitHook(WritesInProgress writes, StoreHealth store, BooleanSupplier servicesRun)
+public record PermitHook(WritesInProgress writes, MessageStore store, StoreHealth health, BooleanSupplier servicesRun)
         implements PutMessageHook {
     /**
      * The first two drop a message that is refused; the third tries again for a minute without a pause, and can't be stopped meanwhile.
@@ -37,13 +38,14 @@ public record PermitHook(WritesInProgress writes, StoreHealth store, BooleanSupp
 
     @Override
     public PutMessageResult executeBeforePutMessage(MessageExt message) {
-        if (mayAppend()) {
+        if (mayAppend() && hasReplicasFor(message)) {
             return null;
         }
         if (STACK.walk(frames -> frames.noneMatch(frame -> WAITING.contains(frame.getDeclaringClass())))) {
-            return new PutMessageResult(PutMessageStatus.SERVICE_NOT_AVAILABLE, null);
+            // With too few replicas the store rejects the message itself, and names that cause.
+            return mayAppend() ? null : new PutMessageResult(PutMessageStatus.SERVICE_NOT_AVAILABLE, null);
         }
-        while (!mayAppend()) {
+        while (!hasReplicasFor(message) || !mayAppend()) {
             if (!servicesRun.getAsBoolean()) {
                 throw new RoleLostError();
             }
@@ -53,7 +55,15 @@ public record PermitHook(WritesInProgress writes, StoreHealth store, BooleanSupp
     }
 
     private boolean mayAppend() {
-        return store.takesWrites() && writes.mayAppend();
+        return health.takesWrites() && writes.mayAppend();
+    }
+
+    /** The store's own check. Each election leaves a master alone in its SyncStateSet, just when its services start. */
+    private boolean hasReplicasFor(MessageExt message) {
+        int minimum = store.getMessageStoreConfig().getMinInSyncReplicas();
+        return minimum <= 1
+                || !message.isWaitStoreMsgOK()
+                || store.getHaService().inSyncReplicasNums(store.getMaxPhyOffset()) >= minimum;
     }
 
     /** Ends a service's round of work. An error, for the check of transactions takes an exception for a refusal. */

@@ -9,9 +9,11 @@ import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.junit.jupiter.api.Tag;
@@ -40,13 +42,29 @@ class PermitHookTest extends StoreScenario {
         assertEquals(0, master.ranges().end());
     }
 
+    @Test
+    void aServiceWaitsForEnoughInSyncReplicasWhileClientsAreRejected() throws Exception {
+        AtomicReference<MessageStoreConfig> config = new AtomicReference<>();
+        StoreReplica master = fencedMaster(() -> {
+            config.get().setMinInSyncReplicas(1);
+            return true;
+        });
+        config.set(master.store().getMessageStoreConfig());
+        config.get().setMinInSyncReplicas(2);
+        permit.grantWithoutEnd(1);
+
+        assertEquals(PutMessageStatus.IN_SYNC_REPLICAS_NOT_ENOUGH, master.write("rejected"));
+        assertEquals(TimerMessageStore.PUT_OK, deliver(master.store()));
+    }
+
     /** @param servicesRun asked while a write waits */
     private StoreReplica fencedMaster(BooleanSupplier servicesRun) throws Exception {
         StoreReplica master = new StoreReplica(folder, 1, replicas).open();
         master.lead(1, Set.of(1L));
         master.store()
                 .getPutMessageHookList()
-                .add(new PermitHook(new WritesInProgress(permit), StoreHealth.of(master.store()), servicesRun));
+                .add(new PermitHook(
+                        new WritesInProgress(permit), master.store(), StoreHealth.of(master.store()), servicesRun));
         return master;
     }
 

@@ -16,21 +16,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the Chinese pages to the English ones: who changes a command or a key there changes it here. */
+/** Checks that each Chinese page has an English original with the same commands, keys and names. */
 class TranslatedPagesTest {
     private static final Path DOCS = Checkout.root().resolve("docs");
     private static final Path CHINESE = DOCS.resolve("zh-CN");
-    private static final Pattern BLOCK = Pattern.compile("^```\\n(.*?)^```", Pattern.MULTILINE | Pattern.DOTALL);
+    private static final Pattern BLOCK =
+            Pattern.compile("^ *```(\\w*)\\n(.*?)^ *```", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    /** The pages with a translation: all runbooks, and these. */
-    private static final Set<String> OTHERS = Set.of("install.md", "upgrade.md");
+    /** The pages that must have a translation, beside all runbooks. */
+    private static final Set<String> OTHERS = Set.of("concepts.md", "guarantees.md", "install.md", "upgrade.md");
 
     @Test
     void eachOfThesePagesExistsInBothLanguages() throws IOException {
-        Set<String> english = new TreeSet<>(OTHERS);
-        pagesIn(DOCS.resolve("runbooks")).forEach(page -> english.add("runbooks/" + page));
-        assertEquals(english, pagesIn(CHINESE));
+        Set<String> untranslated = new TreeSet<>(OTHERS);
+        pagesIn(DOCS.resolve("runbooks")).forEach(page -> untranslated.add("runbooks/" + page));
+        untranslated.removeAll(pagesIn(CHINESE));
+        assertEquals(Set.of(), untranslated);
     }
 
     @Test
@@ -54,13 +56,14 @@ class TranslatedPagesTest {
         }
     }
 
-    /** The lines of blocks, without their comments, and what stands between backticks. */
+    /** Returns the lines of code blocks and the text between backticks. Comments and diagrams are translated, so they are left out. */
     private static Set<String> codeIn(Path page) throws IOException {
         String text = Files.readString(page);
         Set<String> code = BLOCK.matcher(text)
                 .results()
-                .flatMap(block -> block.group(1).lines())
-                .map(line -> line.replaceFirst("\\s+#.*", "").strip())
+                .filter(block -> !block.group(1).equals("mermaid"))
+                .flatMap(block -> block.group(2).lines())
+                .map(line -> line.replaceFirst("(^|\\s)#.*", "").strip())
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         CODE.matcher(BLOCK.matcher(text).replaceAll(""))

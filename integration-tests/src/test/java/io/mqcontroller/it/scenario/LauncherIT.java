@@ -54,6 +54,7 @@ class LauncherIT {
                 "agent/mqcontroller-broker-agent.jar",
                 "conf/controller.conf",
                 "conf/broker.conf",
+                "conf/broker-safe.conf",
                 "conf/prometheus/rules.yml",
                 "lib",
                 "LICENSE",

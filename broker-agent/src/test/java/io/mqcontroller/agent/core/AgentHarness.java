@@ -254,7 +254,7 @@ final class AgentHarness {
 
     /**
      * Makes the agent master under epoch 5 with this set of epoch 8, whose members all have everything; the promise
-     * from its start is over, and it has no lease.
+     * from its start is over, and its first lease has run out.
      */
     AgentHarness master(long... set) {
         slaves = Arrays.stream(set)
@@ -262,13 +262,18 @@ final class AgentHarness {
                 .mapToObj(member -> slave(member, maxOffset))
                 .toList();
         registered(view(0, 4, 7, set));
-        push(view(1, 5, 8, set)).done();
+        push(view(1, 5, 8, set)).promoted();
         return promiseOver();
     }
 
     /** The switch that was asked for succeeds. */
     AgentHarness done() {
         return on(new AgentEvent.SwitchDone(switchAttempt()));
+    }
+
+    /** The switch to master succeeds, and the first lease has run out when it arrives: it allows no write by itself. */
+    AgentHarness promoted() {
+        return done().lease(1);
     }
 
     AgentHarness failed() {

@@ -185,7 +185,7 @@ class HandOverTest {
         paused();
         agent.pass(20).is(AgentState.FENCED);
         agent.push(view(1, 6, 9, 1));
-        agent.done().is(AgentState.MASTER);
+        agent.promoted().is(AgentState.MASTER);
         assertTrue(agent.isWritable());
         assertFalse(agent.heartbeat().resigns());
     }

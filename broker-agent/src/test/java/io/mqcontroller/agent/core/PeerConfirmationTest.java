@@ -78,7 +78,7 @@ class PeerConfirmationTest {
     void memberWithoutAgentCannotConfirm() {
         agent.registered(view(0, 4, 7, false, 1, 2))
                 .push(view(1, 5, 8, false, 1, 2))
-                .done();
+                .promoted();
         agent.pass(5_000);
         assertFalse(agent.did(AgentAction.AskPeer.class));
         assertFalse(agent.isWritable());

@@ -22,7 +22,7 @@ class PromisesTest {
 
     @Test
     void nobodyIsBoundByAMasterThatAcknowledgesWhatAllHave() {
-        electedAfterPromising(AckRule.ALL_IN_SYNC).done().is(AgentState.MASTER);
+        electedAfterPromising(AckRule.ALL_IN_SYNC).promoted().is(AgentState.MASTER);
         assertTrue(agent.isWritable());
     }
 
@@ -40,7 +40,7 @@ class PromisesTest {
     void promiseIsOverWhenTheOldMasterSaysThatItKnows() {
         electedAfterPromising(AckRule.WEAKER);
         long question = agent.last(AgentAction.AskPeer.class).question();
-        agent.done();
+        agent.promoted();
         assertFalse(agent.isWritable());
         agent.on(new AgentEvent.PeerAnswered(question, true, 6));
         assertTrue(agent.isWritable());
@@ -50,7 +50,7 @@ class PromisesTest {
     void promiseHoldsWhenTheOldMasterIsSilentOrRefuses() {
         electedAfterPromising(AckRule.WEAKER);
         long untilMs = agent.core.status().promisedUntilMs();
-        agent.done();
+        agent.promoted();
         agent.on(new AgentEvent.PeerSilent(
                 agent.pass(200).last(AgentAction.AskPeer.class).question()));
         agent.on(new AgentEvent.PeerAnswered(
@@ -65,7 +65,7 @@ class PromisesTest {
     /** A slave that is elected after it would not be bound, and the old master may still acknowledge. */
     @Test
     void nobodyJoinsTheSetBeforeThePromiseIsOver() {
-        electedAfterPromising(AckRule.WEAKER).done();
+        electedAfterPromising(AckRule.WEAKER).promoted();
         long question = agent.pass(200).last(AgentAction.AskPeer.class).question();
         agent.slaves = List.of(slave(3, 100));
         assertFalse(agent.pass(500).asks(ControllerRequest.AlterSyncStateSet.class));
@@ -77,7 +77,7 @@ class PromisesTest {
     void answerThatKnowsNothingNewEndsNothing() {
         electedAfterPromising(AckRule.WEAKER);
         long question = agent.last(AgentAction.AskPeer.class).question();
-        agent.done();
+        agent.promoted();
         agent.on(new AgentEvent.PeerAnswered(question, true, 5));
         assertFalse(agent.isWritable());
     }
@@ -87,7 +87,7 @@ class PromisesTest {
         agent.registered(view(2, 5, 8, 1, 2)).done();
         agent.push(view(1, 6, 9, 1)).done().is(AgentState.MASTER);
         assertFalse(agent.did(AgentAction.AskPeer.class));
-        assertFalse(agent.isWritable());
+        assertFalse(agent.lease(2_000).isWritable());
     }
 
     @Test

@@ -114,7 +114,7 @@ class RoleSwitchTest {
 
     @Test
     void aMasterThatIsBoundByAPromiseReportsThatItWaits() {
-        agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).done();
+        agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).promoted();
         assertFalse(agent.isWritable());
         assertTrue(agent.heartbeat().promotion().waiting());
         heartbeatsWhile(heartbeat -> heartbeat.promotion().waiting());
@@ -177,7 +177,7 @@ class RoleSwitchTest {
     void sameMasterUnderANewEpochIsFencedUntilTheSwitchIsDone() {
         agent.master(1).push(view(1, 6, 9, 1)).is(AgentState.FENCED);
         assertFalse(agent.isWritable());
-        agent.done().is(AgentState.MASTER);
+        agent.promoted().is(AgentState.MASTER);
         assertEquals(6, agent.last(AgentAction.AllowWrites.class).masterEpoch());
     }
 

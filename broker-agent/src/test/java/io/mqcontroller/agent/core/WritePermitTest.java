@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests until when a master may take writes, by each source of the permit and in each lease mode. */
 class WritePermitTest {
@@ -53,6 +55,16 @@ class WritePermitTest {
         assertEquals(untilMs, agent.core.status().writableUntilMs());
     }
 
+    @ParameterizedTest
+    @EnumSource(LeaseMode.class)
+    void eachEpochNeedsAFirstLease(LeaseMode mode) {
+        AgentHarness alone = new AgentHarness(mode).master(1).lease(2_000);
+        alone.push(view(1, 6, 9, 1)).done().pass(5_000).is(AgentState.MASTER);
+        assertFalse(alone.isWritable());
+        assertTrue(alone.heartbeat().writesBlocked());
+        assertTrue(alone.lease(2_000).isWritable());
+    }
+
     @Test
     void aloneByRecordNeedsNoLease() {
         agent.master(1);
@@ -74,7 +86,7 @@ class WritePermitTest {
 
     @Test
     void processBeginsAsIfItHadPromised() {
-        agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).done().is(AgentState.MASTER);
+        agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).promoted().is(AgentState.MASTER);
         assertFalse(agent.isWritable());
         agent.pass(2_099);
         assertFalse(agent.isWritable());
@@ -87,7 +99,7 @@ class WritePermitTest {
         agent.registered(view(2, 5, 8, 1, 2)).done().promiseOver();
         agent.on(new AgentEvent.PeerAsked(1, 2, 5, 1, 2_000, AckRule.WEAKER));
         assertTrue(agent.last(AgentAction.AnswerPeer.class).confirmed());
-        agent.push(view(1, 6, 9, 1)).done().is(AgentState.MASTER);
+        agent.push(view(1, 6, 9, 1)).promoted().is(AgentState.MASTER);
         assertFalse(agent.isWritable());
         agent.after(2_099);
         assertFalse(agent.isWritable());

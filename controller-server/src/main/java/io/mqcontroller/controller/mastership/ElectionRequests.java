@@ -97,7 +97,7 @@ public final class ElectionRequests {
             elections
                     .decide(group)
                     .ifPresentOrElse(
-                            decision -> carryOut(group, decision, request), () -> refuseDuringRestart(group, request));
+                            decision -> carryOut(group, decision, request), () -> refuseForNow(group, request));
             return;
         }
         String why = firstElections().whyItWaits(group, elections.softState(group.key()));
@@ -142,7 +142,7 @@ public final class ElectionRequests {
         } else if (clock.nowMs() < request.untilMs) {
             waitForHeartbeat(group, request);
         } else {
-            refuseDuringRestart(group, request);
+            refuseForNow(group, request);
         }
     }
 
@@ -200,14 +200,8 @@ public final class ElectionRequests {
         return new Reply.Done<>(new Elected(RoleViews.of(election.group(), liveness), election.changed()));
     }
 
-    private void refuseDuringRestart(BrokerGroup group, Request request) {
-        refuse(
-                request,
-                Refusal.NO_ELIGIBLE_REPLICA,
-                elections.softState(group.key()).isDisputed(group)
-                        ? "agents contradict the record of " + group.key() + "; the election waits for its correction"
-                        : "the master " + group.master().map(BrokerId::toString).orElse("") + " of " + group.key()
-                                + " is restarting; the election waits for its first heartbeat");
+    private void refuseForNow(BrokerGroup group, Request request) {
+        refuse(request, Refusal.NO_ELIGIBLE_REPLICA, elections.whyUndecided(group));
     }
 
     private void refuse(Request request, Refusal refusal, String message) {

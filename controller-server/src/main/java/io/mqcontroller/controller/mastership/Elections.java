@@ -189,7 +189,7 @@ public final class Elections implements LeaderTask {
     Optional<Decision<Election>> decide(BrokerGroup group) {
         GroupSoftState state = softState(group.key());
         LivenessView live = viewOf(group);
-        if (state.isDisputed(group) || !live.isMasterAlive(group) && awaitsFirstWitness(group, live)) {
+        if (state.isDisputed(group) || awaitsFirstWitness(group, live)) {
             return Optional.empty();
         }
         // The mark tells of a restart that an earlier leader has seen.
@@ -211,9 +211,23 @@ public final class Elections implements LeaderTask {
                 .orElseGet(() -> ElectMaster.byNeed(group, live, policy)));
     }
 
+    /** Why {@link #decide} has returned nothing, in words for an operator. */
+    String whyUndecided(BrokerGroup group) {
+        if (softState(group.key()).isDisputed(group)) {
+            return "agents contradict the record of " + group.key() + "; the election waits for its correction";
+        }
+        if (awaitsFirstWitness(group, viewOf(group))) {
+            return "the leader has not received a heartbeat from " + group.key()
+                    + " yet; the election waits for the first one";
+        }
+        return "the master " + group.master().orElseThrow() + " of " + group.key()
+                + " is restarting; the election waits for its first heartbeat";
+    }
+
     /** Whether an agent is presumed alive, but no heartbeat has checked the record yet: this store may have been rolled back. */
     private static boolean awaitsFirstWitness(BrokerGroup group, LivenessView live) {
-        return live.reports().values().stream().allMatch(report -> report.silentMs() < 0)
+        return !live.isMasterAlive(group)
+                && live.reports().values().stream().allMatch(report -> report.silentMs() < 0)
                 && group.replicas().values().stream()
                         .anyMatch(replica -> replica.agent() && live.isAlive(replica.id()));
     }

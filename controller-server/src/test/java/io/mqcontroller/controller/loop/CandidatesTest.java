@@ -287,6 +287,19 @@ class CandidatesTest {
     }
 
     @Test
+    void aLeaderElectsNoAgentBeforeOneHeartbeatHasCheckedItsRecord() throws IOException {
+        group(2);
+        powerCut();
+        one.ended(h.group("g").masterEpoch());
+        agents.pass(500);
+        isMaster(one);
+        assertTrue(h.electForNobody("g").message().contains("has not received a heartbeat"));
+        two.broker.maxOffset = END;
+        two.beat();
+        isMaster(two);
+    }
+
+    @Test
     void nothingIsMarkedBeforeAllControllersKnowTheRecords() {
         h.raft.allKnow = false;
         group(2);

@@ -54,8 +54,7 @@ public sealed interface ControllerRequest {
             long registeredMs,
             boolean masterGone,
             GroupView known,
-            boolean writesBlocked,
-            PromotionReport promotion)
+            boolean writesBlocked)
             implements ControllerRequest {}
 
     /** Answered by {@link ControllerAnswer.Group}. */

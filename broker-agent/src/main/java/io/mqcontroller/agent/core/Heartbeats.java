@@ -22,13 +22,11 @@ final class Heartbeats implements AgentTask {
     private final WriteFencing permit;
     private final PeerConfirmation peers;
     private final RoleSwitch roles;
-    private final Promises promises;
     private long dueMs = SharedState.NEVER;
     private long lastStrong;
     private long firstResigned = Long.MAX_VALUE;
     private boolean blockedSaid;
     private String unfitSaid = "";
-    private PromotionReport promotionSaid = PromotionReport.NONE;
 
     Heartbeats(
             SharedState shared,
@@ -38,8 +36,7 @@ final class Heartbeats implements AgentTask {
             ControllerLease lease,
             WriteFencing permit,
             PeerConfirmation peers,
-            RoleSwitch roles,
-            Promises promises) {
+            RoleSwitch roles) {
         this.shared = shared;
         this.search = search;
         this.requests = requests;
@@ -48,7 +45,6 @@ final class Heartbeats implements AgentTask {
         this.permit = permit;
         this.peers = peers;
         this.roles = roles;
-        this.promises = promises;
     }
 
     /** Sends the next heartbeat at once: the leader should know what is new here. */
@@ -91,10 +87,6 @@ final class Heartbeats implements AgentTask {
 
     /** A switchover or an election may be waiting for these changes, so they do not wait for the next heartbeat. */
     private void noteChanges() {
-        if (!promotion().equals(promotionSaid)) {
-            promotionSaid = promotion();
-            soon();
-        }
         // Only the end of a block is urgent: until the leader knows of it, it shows the group as not writable.
         if (blockedSaid && !permit.blocksMaster()) {
             soon();
@@ -159,8 +151,7 @@ final class Heartbeats implements AgentTask {
                 shared.nowMs - shared.registeredAtMs,
                 shared.isMasterGone(),
                 shared.view,
-                permit.blocksMaster(),
-                promotion());
+                permit.blocksMaster());
         Requests.Sent sent = search.isWithLeader() ? requests.ask(heartbeat) : requests.askSilentLeader(heartbeat);
         if (report.wantedAckRule() == AckRule.ALL_IN_SYNC) {
             lastStrong = sent.number();
@@ -168,10 +159,6 @@ final class Heartbeats implements AgentTask {
         if (resigns) {
             firstResigned = Math.min(firstResigned, sent.number());
         }
-    }
-
-    private PromotionReport promotion() {
-        return new PromotionReport(shared.isMaster() && shared.nowMs < promises.untilMs());
     }
 
     /** The report on a hand-over. It names the successor only together with the resignation. */

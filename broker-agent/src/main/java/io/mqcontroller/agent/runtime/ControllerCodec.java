@@ -30,7 +30,6 @@ import io.mqcontroller.proto.controller.KnownState;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
-import io.mqcontroller.proto.controller.PromotionReport;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
@@ -162,8 +161,6 @@ public final class ControllerCodec {
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
                 .setKnown(known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked()))
-                .setPromotion(PromotionReport.newBuilder()
-                        .setWaiting(heartbeat.promotion().waiting()))
                 .setCandidacy(candidacy())
                 .build();
     }

@@ -113,11 +113,11 @@ class RoleSwitchTest {
     }
 
     @Test
-    void aMasterThatIsBoundByAPromiseReportsThatItWaits() {
+    void aMasterThatIsBoundByAPromiseReportsThatItIsBlocked() {
         agent.registered(view(0, 4, 7, 1)).push(view(1, 5, 8, 1)).promoted();
         assertFalse(agent.isWritable());
-        assertTrue(agent.heartbeat().promotion().waiting());
-        heartbeatsWhile(heartbeat -> heartbeat.promotion().waiting());
+        assertTrue(agent.heartbeat().writesBlocked());
+        heartbeatsWhile(ControllerRequest.Heartbeat::writesBlocked);
         assertTrue(agent.isWritable());
     }
 

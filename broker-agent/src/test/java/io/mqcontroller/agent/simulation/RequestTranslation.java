@@ -15,7 +15,6 @@ import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.LeaseAnswer;
-import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.AckRule;
@@ -134,7 +133,6 @@ final class RequestTranslation {
                 handOver(h.handOver()),
                 h.registeredMs(),
                 h.masterGone(),
-                new PromotionReport(h.promotion().waiting()),
                 candidacy,
                 mutant.checksRecordedSet() ? known(h) : KnownState.UNKNOWN,
                 connection);

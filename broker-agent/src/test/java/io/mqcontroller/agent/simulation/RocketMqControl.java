@@ -8,7 +8,6 @@ import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.HandOverReport;
 import io.mqcontroller.agent.core.Identity;
-import io.mqcontroller.agent.core.PromotionReport;
 import io.mqcontroller.agent.core.SyncStateSet;
 import java.util.List;
 import java.util.Optional;
@@ -265,8 +264,7 @@ final class RocketMqControl implements BrokerControl {
                 0,
                 false,
                 new GroupView(0, 0, SyncStateSet.of(0, List.of()), List.of()),
-                false,
-                PromotionReport.NONE);
+                false);
         List.copyOf(sessions.values()).forEach(session -> session.send(0, heartbeat));
     }
 

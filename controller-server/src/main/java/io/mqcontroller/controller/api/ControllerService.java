@@ -161,7 +161,6 @@ public interface ControllerService {
             HandOverReport handOver,
             long registeredMs,
             boolean masterGone,
-            PromotionReport promotion,
             Candidacy candidacy,
             KnownState known,
             ConnectionId connection) {
@@ -174,7 +173,6 @@ public interface ControllerService {
             Objects.requireNonNull(ackRule, "ackRule");
             Objects.requireNonNull(unfit, "unfit");
             Objects.requireNonNull(status, "status");
-            Objects.requireNonNull(promotion, "promotion");
             Objects.requireNonNull(candidacy, "candidacy");
             Objects.requireNonNull(known, "known");
             Objects.requireNonNull(handOver, "handOver");

@@ -42,8 +42,7 @@ public final class AgentStatuses {
         private void take(AgentHeartbeat heartbeat) {
             AgentStatus status = heartbeat.status();
             role = heartbeat.role();
-            boolean blocked =
-                    heartbeat.known().writesBlocked() || heartbeat.promotion().waiting();
+            boolean blocked = heartbeat.known().writesBlocked();
             writableEpoch = role == AgentRole.MASTER && !blocked ? heartbeat.roleEpoch() : -1;
             leaseRemainingMs = status.leaseRemainingMs();
             fencings = status.fencings();

@@ -94,7 +94,7 @@ final class AgentHeartbeats {
         damagedMasters.look(heartbeat, group);
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
-        if (granted.isPresent() && !heartbeat.promotion().waiting()) {
+        if (granted.isPresent() && !heartbeat.known().writesBlocked()) {
             switchOvers.onWritable(group);
         }
         log.confirm(

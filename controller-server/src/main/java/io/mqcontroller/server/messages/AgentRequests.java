@@ -17,7 +17,6 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
-import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
@@ -139,7 +138,6 @@ public final class AgentRequests {
                 handOver(request),
                 Math.max(0, request.getRegisteredMs()),
                 request.getMasterGone(),
-                new PromotionReport(request.getPromotion().getWaiting()),
                 candidacy(request.getCandidacy()),
                 known(request.getKnown()),
                 connection);

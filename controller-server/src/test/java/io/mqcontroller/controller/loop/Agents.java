@@ -10,7 +10,6 @@ import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.LeaseAnswer;
-import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
@@ -60,7 +59,6 @@ final class Agents {
         int knownEpoch;
         long registeredMs = 60_000;
         boolean masterGone;
-        PromotionReport promotion = PromotionReport.NONE;
         Candidacy candidacy = Candidacy.UNKNOWN;
         KnownState known = KnownState.UNKNOWN;
 
@@ -109,7 +107,6 @@ final class Agents {
                     handOver,
                     registeredMs,
                     masterGone,
-                    promotion,
                     candidacy,
                     known,
                     new ConnectionId(broker.connection));

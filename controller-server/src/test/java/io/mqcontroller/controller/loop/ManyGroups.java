@@ -14,7 +14,6 @@ import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
-import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -394,7 +393,6 @@ final class ManyGroups {
                 HandOverReport.NONE,
                 nowMs,
                 false,
-                PromotionReport.NONE,
                 new Candidacy(0, end, 0, false, true),
                 KnownState.UNKNOWN,
                 connection(group, id));

@@ -15,7 +15,6 @@ import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.LeaseAnswer;
-import io.mqcontroller.controller.api.PromotionReport;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
@@ -194,8 +193,6 @@ class AgentConnectionTest {
                 .setHeartbeat(heartbeat()
                         .setRegisteredMs(60_000)
                         .setMasterGone(true)
-                        .setPromotion(io.mqcontroller.proto.controller.PromotionReport.newBuilder()
-                                .setWaiting(true))
                         .setCandidacy(io.mqcontroller.proto.controller.Candidacy.newBuilder()
                                 .setMinOffset(0)
                                 .setDurableOffset(80)
@@ -255,7 +252,6 @@ class AgentConnectionTest {
                         HandOverReport.NONE,
                         60_000,
                         true,
-                        new PromotionReport(true),
                         new Candidacy(0, 80, -1, true, false),
                         KnownState.UNKNOWN,
                         new ConnectionId(1))),

@@ -260,6 +260,11 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
                 question, master, ask.masterEpoch(), ask.brokerId(), ask.leaseMs(), ask.ackRule()));
     }
 
+    /** A push arrives over the newest connection, however old its view is. */
+    void receivePush(GroupView view) {
+        step(new AgentEvent.Pushed(connections.lastKey(), view));
+    }
+
     /** A client of the broker poses as the master of this epoch. */
     void claimEpoch(int epoch, long leaseMs) {
         questions.put(++lastQuestion, (confirms, known) -> {});

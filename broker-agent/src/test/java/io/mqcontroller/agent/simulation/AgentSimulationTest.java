@@ -57,8 +57,7 @@ class AgentSimulationTest {
     @ParameterizedTest(name = "seed {0} with frequent switch-overs")
     @MethodSource("firstSeeds")
     void staysSafeUnderFrequentSwitchOvers(long seed) {
-        Simulation.of(seed, chance -> Plan.draw(chance).withSwitchOversEvery(500))
-                .run();
+        Simulation.of(seed, Scenario.SWITCHOVERS).run();
     }
 
     @ParameterizedTest(name = "seed {0} with failing promotions")
@@ -71,17 +70,7 @@ class AgentSimulationTest {
     @ParameterizedTest(name = "seed {0} with expiry, deletions and replaced stores")
     @MethodSource("firstSeeds")
     void staysSafeOverAGroupsLifecycle(long seed) {
-        Simulation simulation = Simulation.of(seed, Lifecycle::plan);
-        simulation.faults().addLifecycle();
-        simulation.run();
-    }
-
-    @ParameterizedTest(name = "seed {0} with two successors during a promise")
-    @ValueSource(longs = {1, 2, 3, 4, 5})
-    void staysSafeWhenASuccessorIsReplacedDuringItsPromise(long seed) {
-        Simulation simulation = Simulation.of(seed, Plan.quiet(false, 300));
-        simulation.faults().replaceTwiceDuringAPromise();
-        simulation.run();
+        Simulation.of(seed, Scenario.LIFECYCLE).run();
     }
 
     /**

@@ -42,20 +42,6 @@ final class FaultInjector {
         every(plan.promotionsFailEveryMs(), this::failPromotions);
     }
 
-    /** Adds the faults of a group that has run for months. For {@link Lifecycle#plan}. */
-    void addLifecycle() {
-        new Lifecycle(simulation, this, chance.split()).begin();
-    }
-
-    /** Adds an incident. For {@link Incident#plan}. */
-    void add(Incident.Kind kind) {
-        new Incident(simulation, chance.split()).schedule(kind);
-    }
-
-    void addStoreLoss(StoreLosses.Kind kind) {
-        new StoreLosses(simulation, this, chance.split()).begin(kind);
-    }
-
     private List<Runnable> corners() {
         return List.of(this::corner, this::decapitate, this::silence, this::strand, this::divide, this::freeze);
     }
@@ -310,34 +296,6 @@ final class FaultInjector {
         }
         long forUs = chance.between(4_000_000, 7_000_000);
         here.forEach(one -> cut(one, there, true, true, forUs));
-    }
-
-    /**
-     * Has two successors follow each other while the old master still writes on the promise of the first. The second is outside the
-     * old master's set, so it has promised nothing. Random faults hardly ever line up like this. For {@link Plan#quiet}.
-     */
-    void replaceTwiceDuringAPromise() {
-        simulation.time().after(8_000_000, () -> {
-            SimBroker master = simulation.brokers().stream()
-                    .filter(SimBroker::isMaster)
-                    .findFirst()
-                    .orElseThrow();
-            List<SimBroker> slaves =
-                    simulation.brokers().stream().filter(SimBroker::isSlave).toList();
-            SimBroker second = slaves.get(1);
-            cut(master, List.of(second), true, true, 15_000_000);
-            long isolatedUs = chance.between(5_000_000, 6_000_000);
-            simulation
-                    .time()
-                    .after(
-                            isolatedUs,
-                            () -> cut(master, new ArrayList<>(simulation.controllers()), true, true, 8_000_000));
-            long aloneUs = isolatedUs + chance.between(1_200_000, 2_200_000);
-            simulation.time().after(aloneUs, () -> cut(master, List.of(slaves.get(0)), true, true, 6_000_000));
-            for (long afterUs = 0; afterUs < 4_000_000; afterUs += 50_000) {
-                simulation.time().after(aloneUs + afterUs, () -> switchOver(second, 300, 1_000));
-            }
-        });
     }
 
     /** A master stands still for longer than its lease, with writes that no client was told of. */

@@ -1,12 +1,13 @@
 package io.mqcontroller.agent.simulation;
 
+import static io.mqcontroller.agent.simulation.Reflection.call;
+import static io.mqcontroller.agent.simulation.Reflection.field;
+
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.mastership.LeaseTable;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.MetadataRecord;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,18 +16,18 @@ final class ForgottenLeases {
     private ForgottenLeases() {}
 
     static void forgetIn(ControllerCore core) {
-        ((LeaseTable) call(part(core, "leases"), "table", List.of())).clear();
+        ((LeaseTable) call(field(core, "leases"), "table", List.of())).clear();
     }
 
     /** It takes the leases of the leader before to be as long as its own, whatever is recorded. */
     static void assumeOwnIn(ControllerCore core) {
         ClusterMetadata state = core.state().metadata();
         call(
-                part(core, "leases"),
+                field(core, "leases"),
                 "assumeLongest",
                 List.of(ClusterMetadata.class, long.class),
                 new ClusterMetadata(state.groups(), state.tombstones(), 1),
-                call(part(core, "clock"), "nowMs", List.of()));
+                call(field(core, "clock"), "nowMs", List.of()));
     }
 
     /**
@@ -36,16 +37,16 @@ final class ForgottenLeases {
     static void assumeStrongerRulesIn(ControllerCore core) {
         ClusterMetadata state = core.state().metadata();
         call(
-                part(core, "leases"),
+                field(core, "leases"),
                 "assumeLongest",
                 List.of(ClusterMetadata.class, long.class),
                 state.replayAll(strongerRules(state)),
-                call(part(core, "clock"), "nowMs", List.of()));
+                call(field(core, "clock"), "nowMs", List.of()));
     }
 
     /** It records that every master acknowledges only what all have, whatever leases run. */
     static void recordStrongerRulesIn(ControllerCore core) {
-        Object log = part(core, "log");
+        Object log = field(core, "log");
         boolean decides = (boolean) call(log, "isLeading", List.of()) && !(boolean) call(log, "isBroken", List.of());
         List<MetadataRecord> records = strongerRules((ClusterMetadata) call(log, "speculative", List.of()));
         if (decides && !records.isEmpty()) {
@@ -61,25 +62,5 @@ final class ForgottenLeases {
             }
         });
         return records;
-    }
-
-    private static Object part(ControllerCore core, String name) {
-        try {
-            Field field = ControllerCore.class.getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(core);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(e.getMessage(), e);
-        }
-    }
-
-    private static Object call(Object target, String name, List<Class<?>> types, Object... arguments) {
-        try {
-            Method method = target.getClass().getDeclaredMethod(name, types.toArray(Class[]::new));
-            method.setAccessible(true);
-            return method.invoke(target, arguments);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(e.getMessage(), e);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.AgentState;
+import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.List;
@@ -18,7 +19,8 @@ final class Incident {
         CLONED_STORE,
         ROLLED_BACK_CONTROLLERS,
         SLOW_LINE,
-        FALSE_EPOCHS
+        FALSE_EPOCHS,
+        STALE_PUSH
     }
 
     private final Simulation simulation;
@@ -41,6 +43,7 @@ final class Incident {
                     case ROLLED_BACK_CONTROLLERS -> this::rollBackControllers;
                     case SLOW_LINE -> this::slowDownLine;
                     case FALSE_EPOCHS -> this::claimEpochs;
+                    case STALE_PUSH -> this::pushStaleView;
                 });
     }
 
@@ -114,6 +117,17 @@ final class Incident {
             at(atMs, () -> ((AgentControl) chance.oneOf(simulation.brokers()).control())
                     .claimEpoch(chance.oneOf(2, 50, 1_000_000, Integer.MAX_VALUE), chance.oneOf(0L, 2_000L)));
         }
+    }
+
+    /** A view from before a switchover arrives after it, as the protocol allows. */
+    private void pushStaleView() {
+        GroupView stale = RequestTranslation.view(group());
+        SimBroker heir = chance.oneOf(slaves());
+        leader().orElseThrow().switchOver(heir.group(), heir.brokerId(), 3_000, 1_000);
+        at(chance.between(10_000, 14_000), () -> {
+            require(heir.isMaster(), heir.name + " is master");
+            simulation.brokers().forEach(broker -> ((AgentControl) broker.control()).receivePush(stale));
+        });
     }
 
     private void requireNoElection() {

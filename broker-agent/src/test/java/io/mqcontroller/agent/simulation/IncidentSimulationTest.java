@@ -9,9 +9,7 @@ class IncidentSimulationTest {
     @EnumSource(Incident.Kind.class)
     void theGroupStaysSafeAndRecovers(Incident.Kind kind) {
         for (long seed = 1; seed <= Long.getLong("seeds", 6); seed++) {
-            Simulation simulation = Simulation.of(seed, Incident::plan);
-            simulation.faults().add(kind);
-            simulation.run();
+            Simulation.of(seed, Scenario.of(kind)).run();
         }
     }
 }

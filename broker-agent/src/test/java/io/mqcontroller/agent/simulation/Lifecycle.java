@@ -15,9 +15,9 @@ final class Lifecycle {
     private final FaultInjector faults;
     private final Chance chance;
 
-    Lifecycle(Simulation simulation, FaultInjector faults, Chance chance) {
+    Lifecycle(Simulation simulation, Chance chance) {
         this.simulation = simulation;
-        this.faults = faults;
+        this.faults = simulation.faults();
         this.chance = chance;
     }
 

@@ -4,87 +4,63 @@ import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.LeaseWithinItsGrant;
-import io.mqcontroller.agent.simulation.invariant.RoleOnlyAfterSwitch;
 import io.mqcontroller.agent.simulation.invariant.SameEpochSameSet;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.raft.simulation.Chance;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Mutants of agents, brokers and controllers: each breaks a rule of leases or SyncStateSets. */
-enum Mutant {
+/** Lists the mutants of agents, brokers and controllers. Each breaks one rule, and names the scenario in which that shows. */
+enum Mutant implements Mutation {
     NONE,
-    LEASE_COUNTED_FROM_THE_ANSWER(PermitMutants::leaseCountedFromTheAnswer),
+    LEASE_COUNTED_FROM_THE_ANSWER(PermitMutants::leaseCountedFromTheAnswer, Scenario.CORNERED),
     LEASE_TOO_LONG(PermitMutants::leaseTooLong) {
         @Override
         Set<Class<? extends Invariant>> without() {
             return Set.of(LeaseWithinItsGrant.class);
         }
     },
-    PROMISE_FORGOTTEN(PermitMutants::promiseForgotten),
-    PROMISE_TOO_SHORT(PermitMutants::promiseTooShort),
-    NO_PROMISE_AT_START(PermitMutants::noPromiseAtStart),
-    LEASE_GROUP_DOES_NOT_WAIT(PermitMutants::noPromiseBinds),
-    PROMISE_ENDED_BY_SILENCE(PermitMutants::promiseEndedBySilence),
-    ONE_PEER_IS_ENOUGH(PermitMutants::onePeerIsEnough),
-    MEMBERS_WITHOUT_AGENT_NEED_NOT_CONFIRM(PermitMutants::onlyAgentsConfirm),
-    UNION_LEFT_OUT(RoleMutants::unionLeftOut),
-    SHRUNK_WITHOUT_CONFIRMATION(RoleMutants::shrunkWithoutConfirmation),
-    JOINS_BEFORE_CAUGHT_UP(RoleMutants::joinsBeforeCaughtUp),
-    DONE_BEFORE_THE_SWITCH(RoleMutants::doneBeforeTheSwitch) {
-        @Override
-        Set<Class<? extends Invariant>> without() {
-            return Set.of();
-        }
-    },
-    STALE_VIEW_FOLLOWED(RoleMutants::staleViewFollowed) {
-        @Override
-        Set<Class<? extends Invariant>> without() {
-            return Set.of(RoleOnlyAfterSwitch.class, SameEpochSameSet.class);
-        }
-    },
-    ALONE_WHILE_THE_SET_CHANGES(PermitMutants::aloneWhileTheSetChanges),
-    ADMITS_WHILE_BOUND(PermitMutants::admitsWhileBound) {
-        @Override
-        Plan plan(Chance chance) {
-            return Plan.quiet(false, 300);
-        }
-
-        @Override
-        void addFaults(FaultInjector faults) {
-            faults.replaceTwiceDuringAPromise();
-        }
-    },
+    PROMISE_FORGOTTEN(PermitMutants::promiseForgotten, Scenario.of(LeaseRace.Kind.PROMISE_OUTSTANDING)),
+    PROMISE_TOO_SHORT(PermitMutants::promiseTooShort, Scenario.of(LeaseRace.Kind.PROMISE_OUTSTANDING)),
+    NO_PROMISE_AT_START(PermitMutants::noPromiseAtStart, Scenario.of(LeaseRace.Kind.RESTART_DURING_A_PROMISE)),
+    LEASE_GROUP_DOES_NOT_WAIT(PermitMutants::noPromiseBinds, Scenario.of(LeaseRace.Kind.PROMISE_OUTSTANDING)),
+    PROMISE_ENDED_BY_SILENCE(PermitMutants::promiseEndedBySilence, Scenario.of(LeaseRace.Kind.PROMISE_OUTSTANDING)),
+    ONE_PEER_IS_ENOUGH(PermitMutants::onePeerIsEnough, Scenario.of(LeaseRace.Kind.ONE_PEER_STAYS)),
+    MEMBERS_WITHOUT_AGENT_NEED_NOT_CONFIRM(PermitMutants::onlyAgentsConfirm, Scenario.CORNERED_MIXED),
+    UNION_LEFT_OUT(RoleMutants::unionLeftOut, Scenario.CORNERED_ALL_ACK),
+    SHRUNK_WITHOUT_CONFIRMATION(RoleMutants::shrunkWithoutConfirmation, Scenario.CORNERED_ALL_ACK),
+    JOINS_BEFORE_CAUGHT_UP(RoleMutants::joinsBeforeCaughtUp, Scenario.CORNERED_ALL_ACK),
+    DONE_BEFORE_THE_SWITCH(RoleMutants::doneBeforeTheSwitch),
+    STALE_VIEW_FOLLOWED(RoleMutants::staleViewFollowed, Scenario.of(Incident.Kind.STALE_PUSH)),
+    ALONE_WHILE_THE_SET_CHANGES(PermitMutants::aloneWhileTheSetChanges, Scenario.CORNERED),
+    ADMITS_WHILE_BOUND(PermitMutants::admitsWhileBound, Scenario.of(LeaseRace.Kind.TWO_SUCCESSORS)),
     WEAKER_THAN_TOLD(RoleMutants::weakerThanTold),
     GOES_ON_AFTER_A_RESTART(RoleMutants::goesOnAfterARestart),
-    PERMIT_NOT_CHECKED_AT_THE_ACKNOWLEDGEMENT {
+    PERMIT_NOT_CHECKED_AT_THE_ACKNOWLEDGEMENT(Scenario.CORNERED) {
         @Override
-        boolean forgetsPermitAtAck() {
+        public boolean forgetsPermitAtAck() {
             return true;
         }
     },
-    PERMIT_NOT_CHECKED_AT_THE_SOCKET {
+    PERMIT_NOT_CHECKED_AT_THE_SOCKET(Scenario.CORNERED) {
         @Override
-        boolean answersLate() {
+        public boolean answersLate() {
             return true;
         }
     },
-    ONE_COPY_IS_ENOUGH {
+    ONE_COPY_IS_ENOUGH(Scenario.CORNERED_ALL_ACK) {
         @Override
-        int heldByNeeded(int slowest, int fastest) {
+        public int heldByNeeded(int slowest, int fastest) {
             return fastest;
         }
     },
     EPOCH_WITHOUT_MESSAGES_GOES_ON {
         @Override
-        BrokerLog.EpochRule epochRule() {
+        public BrokerLog.EpochRule epochRule() {
             return BrokerLog.EpochRule.ROCKETMQ;
         }
 
@@ -96,30 +72,20 @@ enum Mutant {
     },
     SHORT_EPOCH_NOT_HEARD_OF {
         @Override
-        boolean readsEpochsOfHandshake() {
+        public boolean readsEpochsOfHandshake() {
             return false;
         }
     },
-    OLD_LOGS_COMPARED_BY_EPOCHS_ALONE {
+    OLD_LOGS_COMPARED_BY_EPOCHS_ALONE(Scenario.OLD_LOGS) {
         @Override
-        boolean comparesMessages() {
+        public boolean comparesMessages() {
             return false;
-        }
-
-        @Override
-        Plan plan(Chance chance) {
-            return Plan.draw(chance).with(new Upgrade(true, false));
         }
     },
-    OLD_LOG_BELONGS_TO_NO_EPOCH {
+    OLD_LOG_BELONGS_TO_NO_EPOCH(Scenario.OLD_LOGS) {
         @Override
-        boolean coversBeginning() {
+        public boolean coversBeginning() {
             return false;
-        }
-
-        @Override
-        Plan plan(Chance chance) {
-            return Plan.draw(chance).with(new Upgrade(true, false));
         }
 
         @Override
@@ -127,49 +93,37 @@ enum Mutant {
             return true;
         }
     },
-    EXPIRED_FILES_TAKEN_FOR_THERE {
+    EXPIRED_FILES_TAKEN_FOR_THERE(Scenario.OLD_LOGS) {
         @Override
-        NumberLog asKnown(NumberLog masters) {
+        public NumberLog asKnown(NumberLog masters) {
             return new NumberLog(0, masters.messages(), masters.starts(), masters.leads());
         }
 
         @Override
-        Plan plan(Chance chance) {
-            return Plan.draw(chance).with(new Upgrade(true, false));
-        }
-
-        @Override
         boolean showsByStandstill() {
             return true;
         }
     },
-    OLD_RELEASE_TOLD_OF_NO_NEWER_EPOCH {
+    OLD_RELEASE_TOLD_OF_NO_NEWER_EPOCH(Scenario.OLD_RELEASES) {
         @Override
-        boolean keepsSlavesOfOldReleases() {
+        public boolean keepsSlavesOfOldReleases() {
             return true;
         }
 
         @Override
-        boolean comparesMessages() {
-            return false;
-        }
-
-        @Override
-        Plan plan(Chance chance) {
-            return Plan.cornered(chance, true, chance.oneOf(0, 50, 300))
-                    .withSwitchOversEvery(500)
-                    .with(new Upgrade(false, true));
-        }
-    },
-    QUEUES_NOT_REBUILT {
-        @Override
-        boolean rebuildsQueues(boolean joined) {
+        public boolean comparesMessages() {
             return false;
         }
     },
-    QUEUES_COMPARED_AT_THE_JOIN_ONLY {
+    QUEUES_NOT_REBUILT(Scenario.LIFECYCLE) {
         @Override
-        boolean rebuildsQueues(boolean joined) {
+        public boolean rebuildsQueues(boolean joined) {
+            return false;
+        }
+    },
+    QUEUES_COMPARED_AT_THE_JOIN_ONLY(Scenario.LIFECYCLE) {
+        @Override
+        public boolean rebuildsQueues(boolean joined) {
             return !joined;
         }
 
@@ -178,22 +132,22 @@ enum Mutant {
             return true;
         }
     },
-    EQUAL_EPOCHS_PROVE_A_COMMON_HISTORY {
+    EQUAL_EPOCHS_PROVE_A_COMMON_HISTORY(Scenario.LIFECYCLE) {
         @Override
-        boolean comparesMessages() {
+        public boolean comparesMessages() {
             return false;
         }
     },
-    TRUNCATES_WHAT_IT_COULD_NOT_SAVE {
+    TRUNCATES_WHAT_IT_COULD_NOT_SAVE(Scenario.LIFECYCLE) {
         @Override
-        boolean truncatesUnsaved() {
+        public boolean truncatesUnsaved() {
             return true;
         }
     },
-    KEEPS_A_LOST_ID(IncidentMutants::keepsALostId, Incident.Kind.CLONED_STORE),
-    ROLLED_BACK_SET_IS_TRUSTED(AgentInterference::new, Incident.Kind.ROLLED_BACK_CONTROLLERS) {
+    KEEPS_A_LOST_ID(IncidentMutants::keepsALostId, Scenario.of(Incident.Kind.CLONED_STORE)),
+    ROLLED_BACK_SET_IS_TRUSTED(Scenario.of(Incident.Kind.ROLLED_BACK_CONTROLLERS)) {
         @Override
-        boolean checksRecordedSet() {
+        public boolean checksRecordedSet() {
             return false;
         }
 
@@ -202,13 +156,13 @@ enum Mutant {
             return Set.of(SameEpochSameSet.class);
         }
     },
-    LEAVES_A_SLOW_LEADER(IncidentMutants::leavesASlowLeader, Incident.Kind.SLOW_LINE) {
+    LEAVES_A_SLOW_LEADER(IncidentMutants::leavesASlowLeader, Scenario.of(Incident.Kind.SLOW_LINE)) {
         @Override
         boolean showsByStandstill() {
             return true;
         }
     },
-    BELIEVES_CLAIMED_EPOCHS(IncidentMutants::believesClaimedEpochs, Incident.Kind.FALSE_EPOCHS) {
+    BELIEVES_CLAIMED_EPOCHS(IncidentMutants::believesClaimedEpochs, Scenario.of(Incident.Kind.FALSE_EPOCHS)) {
         @Override
         boolean showsByStandstill() {
             return true;
@@ -216,68 +170,59 @@ enum Mutant {
     },
     ELECTS_FROM_OUTSIDE_THE_SET {
         @Override
-        boolean electsFromOutside() {
+        public boolean electsFromOutside() {
             return true;
         }
     },
-    HANDS_OVER_TOO_EARLY(RoleMutants::handsOverTooEarly),
-    WRITES_AFTER_HANDING_OVER(RoleMutants::writesAfterHandingOver),
-    ELECTS_ANOTHER_ONE_THAN_THE_HEIR {
+    HANDS_OVER_TOO_EARLY(RoleMutants::handsOverTooEarly, Scenario.SWITCHOVERS),
+    WRITES_AFTER_HANDING_OVER(RoleMutants::writesAfterHandingOver, Scenario.SWITCHOVERS),
+    ELECTS_ANOTHER_ONE_THAN_THE_HEIR(Scenario.SWITCHOVERS) {
         @Override
-        long heir(long named) {
+        public long heir(long named) {
             return 0;
         }
-
-        @Override
-        Plan plan(Chance chance) {
-            return Plan.draw(chance).withSwitchOversEvery(500);
-        }
     },
-    WRITES_BEFORE_ITS_FIRST_LEASE(PermitMutants::writesBeforeTheFirstLease),
-    ROLLED_BACK_STORE_IS_TRUSTED {
+    WRITES_BEFORE_ITS_FIRST_LEASE(
+            PermitMutants::writesBeforeTheFirstLease, Scenario.of(StoreLosses.Kind.SUCCESSOR_UNHEARD)),
+    ROLLED_BACK_STORE_IS_TRUSTED(Scenario.of(StoreLosses.Kind.ROLLED_BACK)) {
         @Override
-        Candidacy candidacy(Candidacy said) {
+        public Candidacy candidacy(Candidacy said) {
             return new Candidacy(said.minOffset(), 0, said.backlogOffset(), said.tailKept(), said.awaitsLease());
         }
     },
-    FIRST_TO_RETURN_IS_ELECTED {
+    FIRST_TO_RETURN_IS_ELECTED(Scenario.of(StoreLosses.Kind.TAIL_LOST)) {
         @Override
-        ControllerSettings controllerSettings(ControllerSettings sound) {
+        public ControllerSettings controllerSettings(ControllerSettings sound) {
             return sound.withLiveness(sound.liveness().withRestartWaitMs(0));
         }
     },
-    BEGINNING_OF_THE_LOG_IS_IGNORED {
+    BEGINNING_OF_THE_LOG_IS_IGNORED(Scenario.of(StoreLosses.Kind.BEGINNING_DELETED)) {
         @Override
-        Candidacy candidacy(Candidacy said) {
+        public Candidacy candidacy(Candidacy said) {
             return new Candidacy(-1, said.durableOffset(), -1, said.tailKept(), said.awaitsLease());
         }
     },
-    ELECTED_AGAIN_WITHOUT_BACKOFF {
+    ELECTED_AGAIN_WITHOUT_BACKOFF(Scenario.FAILING_PROMOTIONS) {
         @Override
-        boolean resigns(ControllerRequest.Heartbeat heartbeat) {
+        public boolean resigns(ControllerRequest.Heartbeat heartbeat) {
             return heartbeat.resigns() && heartbeat.roleEpoch() == heartbeat.knownMasterEpoch();
         }
-
-        @Override
-        Plan plan(Chance chance) {
-            return Plan.draw(chance).withPromotionsFailingEvery(1_000);
-        }
     },
-    LEADER_GRANTS_WITHOUT_PROOF {
+    LEADER_GRANTS_WITHOUT_PROOF(Scenario.of(LeaseRace.Kind.DEPOSED_LEADER)) {
         @Override
-        boolean provesNothing() {
+        public boolean provesNothing() {
             return true;
         }
     },
-    STANDS_STILL_WITH_ITS_PERMIT {
+    STANDS_STILL_WITH_ITS_PERMIT(Scenario.CORNERED) {
         @Override
-        boolean companionGuesses() {
+        public boolean companionGuesses() {
             return true;
         }
     },
     MASTER_LOSES_ITS_ADDRESS {
         @Override
-        boolean putsAddressBack() {
+        public boolean putsAddressBack() {
             return false;
         }
 
@@ -288,40 +233,40 @@ enum Mutant {
     },
     LEADER_DOES_NOT_WAIT {
         @Override
-        ControllerSettings controllerSettings(ControllerSettings sound) {
+        public ControllerSettings controllerSettings(ControllerSettings sound) {
             return sound.withLease(new LeaseSettings(1));
         }
 
         @Override
-        long leaseTold(long leaseMs) {
+        public long leaseTold(long leaseMs) {
             return leaseMs > 0 ? LeaseSettings.DEFAULT.leaseMs() : 0;
         }
     },
-    NEW_LEADER_DOES_NOT_WAIT {
+    NEW_LEADER_DOES_NOT_WAIT(Scenario.CORNERED) {
         @Override
-        void afterTurn(ControllerCore core, List<ControllerEvent> events) {
+        public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             if (events.stream().anyMatch(ControllerEvent.Leading.class::isInstance)) {
                 ForgottenLeases.forgetIn(core);
             }
         }
     },
-    NEW_LEADER_TAKES_EVERY_RULE_FOR_THE_STRONGER {
+    NEW_LEADER_TAKES_EVERY_RULE_FOR_THE_STRONGER(Scenario.CORNERED) {
         @Override
-        void afterTurn(ControllerCore core, List<ControllerEvent> events) {
+        public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             if (events.stream().anyMatch(ControllerEvent.Leading.class::isInstance)) {
                 ForgottenLeases.assumeStrongerRulesIn(core);
             }
         }
     },
-    STRONGER_RULE_RECORDED_TOO_SOON {
+    STRONGER_RULE_RECORDED_TOO_SOON(Scenario.CORNERED) {
         @Override
-        void afterTurn(ControllerCore core, List<ControllerEvent> events) {
+        public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             ForgottenLeases.recordStrongerRulesIn(core);
         }
     },
-    NO_LEASES_IN_MIXED_GROUPS {
+    NO_LEASES_IN_MIXED_GROUPS(Scenario.CORNERED_MIXED) {
         @Override
-        void afterTurn(ControllerCore core, List<ControllerEvent> events) {
+        public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             core.state().metadata().groups().forEach((key, group) -> {
                 if (group.isMixed()) {
                     ForgottenLeases.forgetIn(core);
@@ -329,72 +274,33 @@ enum Mutant {
             });
         }
     },
-    NEW_LEADER_GOES_BY_ITS_OWN_LEASE {
+    NEW_LEADER_GOES_BY_ITS_OWN_LEASE(Scenario.CORNERED_WITH_UNEQUAL_LEASES) {
         @Override
-        void afterTurn(ControllerCore core, List<ControllerEvent> events) {
+        public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             if (events.stream().anyMatch(ControllerEvent.Leading.class::isInstance)) {
                 ForgottenLeases.assumeOwnIn(core);
             }
         }
-
-        @Override
-        Plan plan(Chance chance) {
-            return super.plan(chance).withLeasesThatDiffer();
-        }
     };
 
-    private static final Set<Mutant> ABOUT_THE_SET =
-            EnumSet.of(UNION_LEFT_OUT, SHRUNK_WITHOUT_CONFIRMATION, JOINS_BEFORE_CAUGHT_UP, ONE_COPY_IS_ENOUGH);
-
-    private static final Set<Mutant> CORNERED = EnumSet.of(
-            LEASE_COUNTED_FROM_THE_ANSWER,
-            NO_PROMISE_AT_START,
-            PROMISE_ENDED_BY_SILENCE,
-            PROMISE_TOO_SHORT,
-            ONE_PEER_IS_ENOUGH,
-            ALONE_WHILE_THE_SET_CHANGES,
-            PERMIT_NOT_CHECKED_AT_THE_ACKNOWLEDGEMENT,
-            PERMIT_NOT_CHECKED_AT_THE_SOCKET,
-            LEADER_GRANTS_WITHOUT_PROOF,
-            STANDS_STILL_WITH_ITS_PERMIT,
-            MEMBERS_WITHOUT_AGENT_NEED_NOT_CONFIRM,
-            NO_LEASES_IN_MIXED_GROUPS,
-            NEW_LEADER_DOES_NOT_WAIT,
-            NEW_LEADER_TAKES_EVERY_RULE_FOR_THE_STRONGER,
-            STRONGER_RULE_RECORDED_TOO_SOON,
-            NEW_LEADER_GOES_BY_ITS_OWN_LEASE);
-
-    private static final Set<Mutant> MIXED =
-            EnumSet.of(MEMBERS_WITHOUT_AGENT_NEED_NOT_CONFIRM, NO_LEASES_IN_MIXED_GROUPS);
-
-    private static final Set<Mutant> LIFECYCLE = EnumSet.of(
-            QUEUES_NOT_REBUILT,
-            QUEUES_COMPARED_AT_THE_JOIN_ONLY,
-            EQUAL_EPOCHS_PROVE_A_COMMON_HISTORY,
-            TRUNCATES_WHAT_IT_COULD_NOT_SAVE);
-
-    private static final Map<Mutant, StoreLosses.Kind> STORE_LOSSES = Map.of(
-            WRITES_BEFORE_ITS_FIRST_LEASE, StoreLosses.Kind.SUCCESSOR_UNHEARD,
-            ROLLED_BACK_STORE_IS_TRUSTED, StoreLosses.Kind.ROLLED_BACK,
-            FIRST_TO_RETURN_IS_ELECTED, StoreLosses.Kind.TAIL_LOST,
-            BEGINNING_OF_THE_LOG_IS_IGNORED, StoreLosses.Kind.BEGINNING_DELETED);
-
     private final transient Supplier<AgentInterference> interference;
-
-    /** The incident in which it shows; null: random faults find it. */
-    private final Incident.Kind incident;
+    private final transient Scenario scenario;
 
     Mutant() {
-        this(AgentInterference::new);
+        this(Scenario.RANDOM);
     }
 
     Mutant(Supplier<AgentInterference> interference) {
-        this(interference, null);
+        this(interference, Scenario.RANDOM);
     }
 
-    Mutant(Supplier<AgentInterference> interference, Incident.Kind incident) {
+    Mutant(Scenario scenario) {
+        this(AgentInterference::new, scenario);
+    }
+
+    Mutant(Supplier<AgentInterference> interference, Scenario scenario) {
         this.interference = interference;
-        this.incident = incident;
+        this.scenario = scenario;
     }
 
     /** Makes a new one for each life of an agent. */
@@ -402,141 +308,13 @@ enum Mutant {
         return interference.get();
     }
 
-    /** What it takes to see it, beside the seed. */
-    Plan plan(Chance chance) {
-        if (STORE_LOSSES.containsKey(this)) {
-            return StoreLosses.plan();
-        }
-        if (LIFECYCLE.contains(this)) {
-            return Lifecycle.plan(chance);
-        }
-        if (incident != null) {
-            return Incident.plan(chance);
-        }
-        boolean aboutTheSet = ABOUT_THE_SET.contains(this);
-        if (!aboutTheSet && !CORNERED.contains(this)) {
-            return Plan.draw(chance);
-        }
-        Plan plan = Plan.cornered(chance, aboutTheSet, chance.oneOf(0, 50, 300));
-        return MIXED.contains(this) ? plan.with(Mixture.draw(chance)) : plan;
+    Scenario scenario() {
+        return scenario;
     }
 
-    /** Schedules faults that the plan would hardly ever draw. */
-    void addFaults(FaultInjector faults) {
-        if (STORE_LOSSES.containsKey(this)) {
-            faults.addStoreLoss(STORE_LOSSES.get(this));
-        }
-        if (LIFECYCLE.contains(this)) {
-            faults.addLifecycle();
-        } else if (incident != null) {
-            faults.add(incident);
-        }
-    }
-
+    /** The invariants that are turned off, so that another one must find this mutant. */
     Set<Class<? extends Invariant>> without() {
         return Set.of();
-    }
-
-    ControllerSettings controllerSettings(ControllerSettings sound) {
-        return sound;
-    }
-
-    void afterTurn(ControllerCore core, List<ControllerEvent> events) {}
-
-    /** Whether a broker that stands still is said to take no writes, although it keeps its permit. */
-    boolean companionGuesses() {
-        return false;
-    }
-
-    /** Whether a master looks after the address that moves with its role, for others take it off as well. */
-    boolean putsAddressBack() {
-        return true;
-    }
-
-    boolean provesNothing() {
-        return false;
-    }
-
-    /** Whether the leader compares its record with the SyncStateSet that agents know. */
-    boolean checksRecordedSet() {
-        return true;
-    }
-
-    long leaseTold(long leaseMs) {
-        return leaseMs;
-    }
-
-    /** The broker that the leader elects when this one is named; 0: its own choice. */
-    long heir(long named) {
-        return named;
-    }
-
-    /** Whether the leader takes the sender for resigned. */
-    boolean resigns(ControllerRequest.Heartbeat heartbeat) {
-        return heartbeat.resigns();
-    }
-
-    /** What the leader takes an agent to report for elections. */
-    Candidacy candidacy(Candidacy said) {
-        return said;
-    }
-
-    boolean forgetsPermitAtAck() {
-        return false;
-    }
-
-    /**
-     * Whether an answer is on its way for a while after the last look at the permit, and does not stop for anything.
-     */
-    boolean answersLate() {
-        return false;
-    }
-
-    /** Up to where the log is held by all whose copies are needed. */
-    int heldByNeeded(int slowest, int fastest) {
-        return slowest;
-    }
-
-    boolean electsFromOutside() {
-        return false;
-    }
-
-    BrokerLog.EpochRule epochRule() {
-        return BrokerLog.EpochRule.AGENT;
-    }
-
-    /** Whether agents go by more than epochs when they make a slave's log agree with its master's. */
-    boolean comparesMessages() {
-        return true;
-    }
-
-    /** Whether a slave's agent looks up the epoch of the first message that it will be sent. */
-    boolean readsEpochsOfHandshake() {
-        return true;
-    }
-
-    /** @param joined whether the slave's queues have been compared before over this connection */
-    boolean rebuildsQueues(boolean joined) {
-        return true;
-    }
-
-    boolean truncatesUnsaved() {
-        return false;
-    }
-
-    /** What a slave takes its master's log for. */
-    NumberLog asKnown(NumberLog masters) {
-        return masters;
-    }
-
-    /** Whether a master's agent gives an epoch to what is older than epochs. */
-    boolean coversBeginning() {
-        return true;
-    }
-
-    /** Whether slaves stay connected that would not hear of a new epoch of their master. */
-    boolean keepsSlavesOfOldReleases() {
-        return false;
     }
 
     /** Whether it is found by a replica that never gets in sync. */

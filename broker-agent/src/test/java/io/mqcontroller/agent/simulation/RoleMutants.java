@@ -8,7 +8,6 @@ import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.SlaveProgress;
-import io.mqcontroller.agent.core.SyncStateSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -169,25 +168,17 @@ final class RoleMutants {
     /** An old view of the group counts as the newest one. */
     static AgentInterference staleViewFollowed() {
         return new AgentInterference() {
-            private int masterEpoch;
-            private int setEpoch;
-
             @Override
-            AgentEvent onEvent(long nowMs, AgentEvent event) {
-                return withGroup(event, this::asNewest);
-            }
-
-            private GroupView asNewest(GroupView told) {
-                masterEpoch = Math.max(masterEpoch, told.masterEpoch());
-                setEpoch = Math.max(setEpoch, told.syncStateSet().epoch());
-                SyncStateSet set = new SyncStateSet(told.syncStateSet().members(), setEpoch);
-                return new GroupView(told.master(), masterEpoch, set, told.replicas());
-            }
-
-            @Override
-            List<AgentAction> onActions(AgentCore agent, long nowMs, List<AgentAction> actions) {
-                masterEpoch = Math.max(masterEpoch, agent.status().knownMasterEpoch());
-                return actions;
+            List<AgentAction> step(AgentCore agent, long nowMs, AgentEvent event) {
+                if (event instanceof AgentEvent.Pushed pushed
+                        && pushed.group().masterEpoch() < agent.status().knownMasterEpoch()) {
+                    // The agent rejects an old view both by its last view and by the highest epoch that it knows.
+                    Object shared = Reflection.field(agent, "shared");
+                    Reflection.setField(shared, "view", pushed.group());
+                    Reflection.setField(
+                            shared, "knownMasterEpoch", pushed.group().masterEpoch());
+                }
+                return super.step(agent, nowMs, event);
             }
         };
     }
@@ -230,14 +221,17 @@ final class RoleMutants {
                 }
                 registration = 0;
                 List<AgentAction> actions = new ArrayList<>();
-                AgentEvent unaware = withGroup(
-                        event, group -> new GroupView(0, group.masterEpoch(), group.syncStateSet(), group.replicas()));
-                actions.addAll(super.step(agent, nowMs, unaware));
+                actions.addAll(super.step(agent, nowMs, withGroup(event, this::beforeItsElection)));
                 withGroup(event, group -> {
                     actions.addAll(super.step(agent, nowMs, new AgentEvent.Pushed(answered.connection(), group)));
                     return group;
                 });
                 return actions;
+            }
+
+            /** Under the same epoch the agent would reject the true view, as one that names a second master. */
+            private GroupView beforeItsElection(GroupView group) {
+                return new GroupView(0, Math.max(0, group.masterEpoch() - 1), group.syncStateSet(), group.replicas());
             }
 
             @Override

@@ -77,6 +77,7 @@ final class SimController extends SimProcess
     private boolean leadershipLost;
     private boolean working;
     private boolean raftStalled;
+    private boolean marksAreKnown = true;
 
     /** Receives what the controller sends to a broker over a connection. */
     interface Agent {
@@ -163,6 +164,11 @@ final class SimController extends SimProcess
     void restore(SimDisk backup) {
         crash();
         disk.copyFrom(backup);
+    }
+
+    /** Behaves as in a cluster with an older member, which knows neither log marks nor former members. */
+    void recordNoMarks() {
+        marksAreKnown = false;
     }
 
     /** Raft's thread is held up for a while, and the loop's is not. */
@@ -264,7 +270,7 @@ final class SimController extends SimProcess
 
     @Override
     public boolean allKnow(String capability) {
-        return true;
+        return marksAreKnown || !capability.equals(ControllerCore.KNOWS_LOG_MARKS);
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class Simulation {
     private final long seed;
     private final Plan plan;
     private final Mutant mutant;
+    private final Scenario scenario;
     private final SimClock time = new SimClock();
     private final Trace trace = new Trace(KEPT_LINES);
     private final Map<Counter, Long> counters = new EnumMap<>(Counter.class);
@@ -46,17 +47,19 @@ public final class Simulation {
     private final Invariants invariants;
     private final Chance clients;
     private final Chance lookUps;
+    private final Chance scripted;
     private final FaultInjector faults;
     private long lastMessage;
     private long steps;
     private boolean healed;
     private boolean producing = true;
 
-    private Simulation(long seed, Mutant mutant, Function<Chance, Plan> plans) {
+    private Simulation(long seed, Mutant mutant, Scenario scenario) {
         this.seed = seed;
         this.mutant = mutant;
+        this.scenario = scenario;
         Chance chance = new Chance(seed);
-        this.plan = plans.apply(chance.split());
+        this.plan = scenario.plans().apply(chance.split());
         this.network = new SimNetwork(this, chance.split());
         this.clients = chance.split();
         List<NodeId> ids = new ArrayList<>();
@@ -82,6 +85,7 @@ public final class Simulation {
             groups.forEach(group -> oldLogs.bring(brokersOf(group)));
         }
         this.lookUps = chance.split();
+        this.scripted = chance.split();
         Set<Class<? extends Invariant>> without = new HashSet<>(plan.without());
         without.addAll(mutant.without());
         this.invariants = new Invariants(List.copyOf(brokers.values()), plan.driftPpm(), plan.unclean(), without);
@@ -93,17 +97,21 @@ public final class Simulation {
     }
 
     static Simulation of(long seed, Mutant mutant) {
-        return new Simulation(seed, mutant, mutant::plan);
+        return new Simulation(seed, mutant, mutant.scenario());
+    }
+
+    static Simulation of(long seed, Scenario scenario) {
+        return new Simulation(seed, Mutant.NONE, scenario);
     }
 
     /** @param plans draws what goes wrong */
     static Simulation of(long seed, Function<Chance, Plan> plans) {
-        return new Simulation(seed, Mutant.NONE, plans);
+        return of(seed, Scenario.random(plans));
     }
 
     /** A run in which nothing goes wrong but what a test does. */
     static Simulation of(long seed, Plan plan) {
-        return new Simulation(seed, Mutant.NONE, chance -> plan);
+        return of(seed, chance -> plan);
     }
 
     /**
@@ -144,7 +152,7 @@ public final class Simulation {
         brokers.values().forEach(broker -> time.after(clients.between(0, 2_000_000), broker::start));
         groups.forEach(this::produceLater);
         faults.begin();
-        mutant.addFaults(faults);
+        scenario.script().accept(this, scripted);
     }
 
     /** Goes on until this is so; tells how many milliseconds of virtual time that took. */

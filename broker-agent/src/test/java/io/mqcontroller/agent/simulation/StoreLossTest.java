@@ -2,7 +2,6 @@ package io.mqcontroller.agent.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,14 +11,15 @@ class StoreLossTest {
     @ParameterizedTest
     @EnumSource(StoreLosses.Kind.class)
     void nothingAcknowledgedIsLost(StoreLosses.Kind kind) {
-        LongStream.rangeClosed(1, Long.getLong("lossSeeds", 4))
-                .forEach(seed -> with(kind, seed).run());
+        for (long seed = 1; seed <= Long.getLong("seeds", 4); seed++) {
+            Simulation.of(seed, Scenario.of(kind)).run();
+        }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void theThirdReplicaTakesOverWhileTheOtherTwoAreAway(long seed) {
-        Simulation simulation = with(StoreLosses.Kind.SUCCESSOR_UNHEARD, seed);
+        Simulation simulation = Simulation.of(seed, Scenario.of(StoreLosses.Kind.SUCCESSOR_UNHEARD));
         simulation.begin();
         simulation.await("the master has died", () -> simulation.counters().containsKey(Counter.CRASHES));
         long tookMs = simulation.await("a master accepts writes", () -> simulation.brokers().stream()
@@ -27,11 +27,5 @@ class StoreLossTest {
                         && broker.isMaster()
                         && broker.control().takesWrites()));
         assertTrue(tookMs < 4_000, "virtual time: " + tookMs);
-    }
-
-    private static Simulation with(StoreLosses.Kind kind, long seed) {
-        Simulation simulation = Simulation.of(seed, StoreLosses.plan());
-        simulation.faults().addStoreLoss(kind);
-        return simulation;
     }
 }

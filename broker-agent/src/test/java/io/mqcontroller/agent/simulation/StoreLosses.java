@@ -35,14 +35,10 @@ final class StoreLosses {
         BEGINNING_DELETED
     }
 
-    StoreLosses(Simulation simulation, FaultInjector faults, Chance chance) {
+    StoreLosses(Simulation simulation, Chance chance) {
         this.simulation = simulation;
-        this.faults = faults;
+        this.faults = simulation.faults();
         this.chance = chance;
-    }
-
-    static Plan plan() {
-        return Plan.quiet(true, 300);
     }
 
     void begin(Kind kind) {

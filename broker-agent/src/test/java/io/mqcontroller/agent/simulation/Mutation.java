@@ -1,0 +1,114 @@
+package io.mqcontroller.agent.simulation;
+
+import io.mqcontroller.agent.core.ControllerRequest;
+import io.mqcontroller.agent.rocketmq.log.NumberLog;
+import io.mqcontroller.controller.loop.ControllerCore;
+import io.mqcontroller.controller.loop.ControllerEvent;
+import io.mqcontroller.controller.mastership.ControllerSettings;
+import io.mqcontroller.controller.state.Candidacy;
+import java.util.List;
+
+/** Declares the hooks by which a {@link Mutant} changes simulated brokers and controllers. The defaults change nothing. */
+interface Mutation {
+    default ControllerSettings controllerSettings(ControllerSettings sound) {
+        return sound;
+    }
+
+    default void afterTurn(ControllerCore core, List<ControllerEvent> events) {}
+
+    /** Whether a broker that stands still is said to take no writes, although it keeps its permit. */
+    default boolean companionGuesses() {
+        return false;
+    }
+
+    /** Whether a master looks after the address that moves with its role, for others take it off as well. */
+    default boolean putsAddressBack() {
+        return true;
+    }
+
+    default boolean provesNothing() {
+        return false;
+    }
+
+    /** Whether the leader compares its record with the SyncStateSet that agents know. */
+    default boolean checksRecordedSet() {
+        return true;
+    }
+
+    default long leaseTold(long leaseMs) {
+        return leaseMs;
+    }
+
+    /** The broker that the leader elects when this one is named; 0: its own choice. */
+    default long heir(long named) {
+        return named;
+    }
+
+    /** Whether the leader takes the sender for resigned. */
+    default boolean resigns(ControllerRequest.Heartbeat heartbeat) {
+        return heartbeat.resigns();
+    }
+
+    /** What the leader takes an agent to report for elections. */
+    default Candidacy candidacy(Candidacy said) {
+        return said;
+    }
+
+    default boolean forgetsPermitAtAck() {
+        return false;
+    }
+
+    /**
+     * Whether an answer is on its way for a while after the last look at the permit, and does not stop for anything.
+     */
+    default boolean answersLate() {
+        return false;
+    }
+
+    /** Up to where the log is held by all whose copies are needed. */
+    default int heldByNeeded(int slowest, int fastest) {
+        return slowest;
+    }
+
+    default boolean electsFromOutside() {
+        return false;
+    }
+
+    default BrokerLog.EpochRule epochRule() {
+        return BrokerLog.EpochRule.AGENT;
+    }
+
+    /** Whether agents go by more than epochs when they make a slave's log agree with its master's. */
+    default boolean comparesMessages() {
+        return true;
+    }
+
+    /** Whether a slave's agent looks up the epoch of the first message that it will be sent. */
+    default boolean readsEpochsOfHandshake() {
+        return true;
+    }
+
+    /** @param joined whether the slave's queues have been compared before over this connection */
+    default boolean rebuildsQueues(boolean joined) {
+        return true;
+    }
+
+    default boolean truncatesUnsaved() {
+        return false;
+    }
+
+    /** What a slave takes its master's log for. */
+    default NumberLog asKnown(NumberLog masters) {
+        return masters;
+    }
+
+    /** Whether a master's agent gives an epoch to what is older than epochs. */
+    default boolean coversBeginning() {
+        return true;
+    }
+
+    /** Whether slaves stay connected that would not hear of a new epoch of their master. */
+    default boolean keepsSlavesOfOldReleases() {
+        return false;
+    }
+}

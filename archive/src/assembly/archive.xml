@@ -42,12 +42,15 @@
         <exclude>architecture.md</exclude>
         <exclude>invariants.md</exclude>
         <exclude>testing.md</exclude>
+        <!-- Only the README of the sources shows these. -->
+        <exclude>images/**</exclude>
       </excludes>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
+        <include>CHANGELOG.md</include>
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>THIRD-PARTY.md</include>

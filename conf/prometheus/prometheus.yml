@@ -1,5 +1,5 @@
-# Watches the three controllers of conf/controller-n0.conf, -n1 and -n2: prometheus --config.file=conf/prometheus/prometheus.yml
-# In a Prometheus of yours: this job, under this name, by which the alarms and the board know the controllers, and rules.yml.
+# Scrapes the three controllers of conf/controller-n0.conf, -n1 and -n2: prometheus --config.file=conf/prometheus/prometheus.yml
+# For your own Prometheus, copy the job and load rules.yml. Keep the job's name, because the alert rules select by it.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

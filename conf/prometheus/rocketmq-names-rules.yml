@@ -1,5 +1,6 @@
-# Alarms on slaves by the names that guides to RocketMQ's master/slave mode use, for controllers with metricsApacheNames=true.
-# rules.yml has the same for all slaves together, so take one of them. Only the leader of the controllers has these series.
+# Alert rules for each slave, under the metric names that guides to RocketMQ's master/slave mode use.
+# They need metricsApacheNames=true. Only the controllers' leader has these series.
+# SlaveDelayed, SlaveFarBehind and SlaveNotRunning in rules.yml cover the same faults, so loading both files duplicates alerts.
 groups:
   - name: rocketmq-slaves
     rules:
@@ -8,14 +9,14 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: Slave {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} last had everything {{ $value }} ms ago
+          summary: Slave {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} lags its master by {{ $value }} ms
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/HaTimeDiff.md'
       - alert: HaUnsyncMessages
         expr: rocketmq_ha_unsync_messages{role="slave"} > 10000
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: Slave {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} lacks {{ $value }} messages
+          summary: Slave {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} lags its master by {{ $value }} messages
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/HaUnsyncMessages.md'
       - alert: BrokerStatus
         expr: rocketmq_broker_status{role="slave", status!="RUNNING"} == 1

@@ -1,8 +1,8 @@
-# For each alarm: a time at which it rings, and one at which it must not. "promtool test rules" runs them.
+# Each alert has a case in which it fires, and one in which it must not. Run them with "promtool test rules".
 rule_files: [../../../../conf/prometheus/rocketmq-names-rules.yml]
 evaluation_interval: 10s
 tests:
-  - name: HaTimeDiff rings
+  - name: HaTimeDiff fires
     interval: 1m
     input_series:
       - {series: 'rocketmq_ha_time_diff{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave"}', values: '4000x10'}
@@ -12,9 +12,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n0, cluster: C, broker_name: a, broker_id: "2", role: slave}
             exp_annotations:
-              summary: "Slave 2 of C/a last had everything 4000 ms ago"
+              summary: "Slave 2 of C/a lags its master by 4000 ms"
               runbook_url: "docs/runbooks/HaTimeDiff.md"
-  - name: HaTimeDiff keeps silent
+  - name: HaTimeDiff does not fire
     interval: 1m
     input_series:
       - {series: 'rocketmq_ha_time_diff{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave"}', values: '4000 900x10'}
@@ -22,7 +22,7 @@ tests:
       - eval_time: 5m
         alertname: HaTimeDiff
         exp_alerts: []
-  - name: HaUnsyncMessages rings
+  - name: HaUnsyncMessages fires
     interval: 1m
     input_series:
       - {series: 'rocketmq_ha_unsync_messages{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave"}', values: '12000x10'}
@@ -32,9 +32,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n0, cluster: C, broker_name: a, broker_id: "2", role: slave}
             exp_annotations:
-              summary: "Slave 2 of C/a lacks 12000 messages"
+              summary: "Slave 2 of C/a lags its master by 12000 messages"
               runbook_url: "docs/runbooks/HaUnsyncMessages.md"
-  - name: HaUnsyncMessages keeps silent
+  - name: HaUnsyncMessages does not fire
     interval: 1m
     input_series:
       - {series: 'rocketmq_ha_unsync_messages{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave"}', values: '10000x10'}
@@ -42,7 +42,7 @@ tests:
       - eval_time: 5m
         alertname: HaUnsyncMessages
         exp_alerts: []
-  - name: BrokerStatus rings
+  - name: BrokerStatus fires
     interval: 1m
     input_series:
       - {series: 'rocketmq_broker_status{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave",status="DEAD"}', values: '1x10'}
@@ -55,7 +55,7 @@ tests:
             exp_annotations:
               summary: "Slave 2 of C/a is DEAD"
               runbook_url: "docs/runbooks/BrokerStatus.md"
-  - name: BrokerStatus keeps silent
+  - name: BrokerStatus does not fire
     interval: 1m
     input_series:
       - {series: 'rocketmq_broker_status{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave",status="DEAD"}', values: '1 stale'}

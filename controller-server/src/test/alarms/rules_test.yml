@@ -1,8 +1,8 @@
-# For each alarm: a time at which it rings, and one at which it must not. "promtool test rules" runs them.
+# Each alert has a case in which it fires, and one in which it must not. Run them with "promtool test rules".
 rule_files: [../../../../conf/prometheus/rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: ControllerDown rings
+  - name: ControllerDown fires
     interval: 1m
     input_series:
       - {series: 'up{job="mqcontroller", instance="n0"}', values: '0x10'}
@@ -13,10 +13,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, job: mqcontroller, severity: warning}
             exp_annotations:
-              summary: "Controller n0 does not answer"
-              description: "One may be missing; when a majority is, no broker group can switch to another master."
+              summary: "Controller n0 is down or unreachable"
+              description: "Failover keeps working while a majority of the controllers is up."
               runbook_url: "http://n1/runbooks/ControllerDown.md"
-  - name: ControllerDown keeps silent
+  - name: ControllerDown does not fire
     interval: 1m
     input_series:
       - {series: 'up{job="mqcontroller", instance="n0"}', values: '1 0 1x10'}
@@ -25,7 +25,7 @@ tests:
       - eval_time: 4m
         alertname: ControllerDown
         exp_alerts: []
-  - name: ControllerQuorumAtRisk rings
+  - name: ControllerQuorumAtRisk fires
     interval: 1m
     input_series:
       - {series: 'up{job="mqcontroller", instance="n0"}', values: '1x20'}
@@ -38,10 +38,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Controllers that answer: 2. That is just a majority, or less"
-              description: "Bring back the missing ones before anything else is touched."
+              summary: "The controllers' quorum is at risk or lost, with 2 up"
+              description: "Without a quorum no broker group can fail over. Restore the missing controllers before any other maintenance."
               runbook_url: "http://n0/runbooks/ControllerQuorumAtRisk.md"
-  - name: ControllerQuorumAtRisk keeps silent
+  - name: ControllerQuorumAtRisk does not fire
     interval: 1m
     input_series:
       - {series: 'up{job="mqcontroller", instance="n0"}', values: '1x20'}
@@ -52,7 +52,7 @@ tests:
       - eval_time: 15m
         alertname: ControllerQuorumAtRisk
         exp_alerts: []
-  - name: NoControllerLeader rings
+  - name: NoControllerLeader fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_is_leader{instance="n0"}', values: '0x10'}
@@ -63,10 +63,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "No controller leads"
-              description: "Masters go on, but a group whose master dies stays without one."
+              summary: "The controllers have no leader"
+              description: "No broker group can fail over, and a master that needs a lease stops accepting writes."
               runbook_url: "docs/runbooks/NoControllerLeader.md"
-  - name: NoControllerLeader keeps silent
+  - name: NoControllerLeader does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_is_leader{instance="n0"}', values: '0x10'}
@@ -75,7 +75,7 @@ tests:
       - eval_time: 8m
         alertname: NoControllerLeader
         exp_alerts: []
-  - name: TwoControllerLeaders rings
+  - name: TwoControllerLeaders fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_is_leader{instance="n0"}', values: '1x10'}
@@ -86,10 +86,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "More than one controller says that it leads"
-              description: "Two clusters under one job, or a controller that was cut off and is scraped through another network."
+              summary: "More than one controller reports that it is the leader"
+              description: "Usually two clusters are scraped under one job. Otherwise a partitioned leader has not stepped down."
               runbook_url: "docs/runbooks/TwoControllerLeaders.md"
-  - name: TwoControllerLeaders keeps silent
+  - name: TwoControllerLeaders does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_is_leader{instance="n0"}', values: '1 1 0x10'}
@@ -98,7 +98,7 @@ tests:
       - eval_time: 5m
         alertname: TwoControllerLeaders
         exp_alerts: []
-  - name: ControllerLeaderChangesOften rings
+  - name: ControllerLeaderChangesOften fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_leader_changes_total{instance="n0"}', values: '0+1x20'}
@@ -108,10 +108,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Leadership of the controllers moved 15 times in a quarter of an hour"
-              description: "A network or a machine is unwell."
+              summary: "The controllers' leader changed 15 times in 15 minutes"
+              description: "Check the disks, the CPU and the network of the controllers."
               runbook_url: "docs/runbooks/ControllerLeaderChangesOften.md"
-  - name: ControllerLeaderChangesOften keeps silent
+  - name: ControllerLeaderChangesOften does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_leader_changes_total{instance="n0"}', values: '0 1 2x20'}
@@ -119,7 +119,7 @@ tests:
       - eval_time: 15m
         alertname: ControllerLeaderChangesOften
         exp_alerts: []
-  - name: ControllerFollowerBehind rings
+  - name: ControllerFollowerBehind fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_follower_lag_entries{instance="n0",peer="n2"}', values: '20000x10'}
@@ -129,9 +129,10 @@ tests:
         exp_alerts:
           - exp_labels: {peer: n2, severity: warning}
             exp_annotations:
-              summary: "Controller n2 is 20000 entries behind"
+              summary: "Controller n2 lags the leader by 20000 Raft log entries"
+              description: "Check its disk and its network."
               runbook_url: "docs/runbooks/ControllerFollowerBehind.md"
-  - name: ControllerFollowerBehind keeps silent
+  - name: ControllerFollowerBehind does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_follower_lag_entries{instance="n0",peer="n2"}', values: '20000 100x10'}
@@ -139,7 +140,7 @@ tests:
       - eval_time: 4m
         alertname: ControllerFollowerBehind
         exp_alerts: []
-  - name: ControllerSyncSlow rings
+  - name: ControllerSyncSlow fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fsync_duration_seconds_bucket{instance="n0",le="0.05"}', values: '0+90x20'}
@@ -151,10 +152,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: warning}
             exp_annotations:
-              summary: "One in a hundred synced writes of n0 takes longer than 455ms"
-              description: "Every answer to a broker waits for such a write on a majority."
+              summary: "p99 fsync latency on n0 is 455ms"
+              description: "Every metadata change waits for an fsync on a majority of the controllers."
               runbook_url: "docs/runbooks/ControllerSyncSlow.md"
-  - name: ControllerSyncSlow keeps silent
+  - name: ControllerSyncSlow does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fsync_duration_seconds_bucket{instance="n0",le="0.05"}', values: '0+100x20'}
@@ -164,7 +165,7 @@ tests:
       - eval_time: 15m
         alertname: ControllerSyncSlow
         exp_alerts: []
-  - name: ControllerCommitSlow rings
+  - name: ControllerCommitSlow fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_commit_duration_seconds_bucket{instance="n0",le="0.25"}', values: '0+90x20'}
@@ -176,10 +177,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: warning}
             exp_annotations:
-              summary: "One in a hundred decisions of n0 takes longer than 925ms to be committed"
-              description: "Elections and changes of SyncStateSets take at least as long."
+              summary: "p99 commit latency on n0 is 925ms"
+              description: "This latency adds to every master election and SyncStateSet change."
               runbook_url: "docs/runbooks/ControllerCommitSlow.md"
-  - name: ControllerCommitSlow keeps silent
+  - name: ControllerCommitSlow does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_commit_duration_seconds_bucket{instance="n0",le="0.25"}', values: '0+100x20'}
@@ -189,7 +190,7 @@ tests:
       - eval_time: 15m
         alertname: ControllerCommitSlow
         exp_alerts: []
-  - name: ControllerDiskNearlyFull rings
+  - name: ControllerDiskNearlyFull fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_disk_free_bytes{instance="n0"}', values: '5e8x20'}
@@ -199,9 +200,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: warning}
             exp_annotations:
-              summary: "n0 has 476.8MiB left for its log"
+              summary: "Controller n0 has only 476.8MiB of free disk space"
+              description: "Free up space on the disk of controllerStorePath. No restart is needed."
               runbook_url: "docs/runbooks/ControllerDiskNearlyFull.md"
-  - name: ControllerDiskNearlyFull keeps silent
+  - name: ControllerDiskNearlyFull does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_disk_free_bytes{instance="n0"}', values: '2e9x20'}
@@ -209,7 +211,7 @@ tests:
       - eval_time: 15m
         alertname: ControllerDiskNearlyFull
         exp_alerts: []
-  - name: ControllerDiskImpaired rings
+  - name: ControllerDiskImpaired fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_disk_impaired{instance="n0"}', values: '1x10'}
@@ -219,9 +221,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: critical}
             exp_annotations:
-              summary: "The disk of n0 is full, or too slow to lead"
+              summary: "The disk of controller n0 is full or too slow"
+              description: "The controller gives up leadership if another one can lead."
               runbook_url: "docs/runbooks/ControllerDiskImpaired.md"
-  - name: ControllerDiskImpaired keeps silent
+  - name: ControllerDiskImpaired does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_disk_impaired{instance="n0"}', values: '0 1 0x10'}
@@ -229,7 +232,7 @@ tests:
       - eval_time: 4m
         alertname: ControllerDiskImpaired
         exp_alerts: []
-  - name: ControllerStoreRecovering rings
+  - name: ControllerStoreRecovering fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_store_recovering{instance="n0"}', values: '1x10'}
@@ -239,10 +242,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: warning}
             exp_annotations:
-              summary: "n0 found its store damaged and is still without it"
-              description: "It does not vote until a leader has filled it."
+              summary: "Controller n0 has not yet recovered its corrupt store"
+              description: "It does not vote until it has replicated the store from a leader."
               runbook_url: "docs/runbooks/ControllerStoreRecovering.md"
-  - name: ControllerStoreRecovering keeps silent
+  - name: ControllerStoreRecovering does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_store_recovering{instance="n0"}', values: '1 1 0x10'}
@@ -250,7 +253,7 @@ tests:
       - eval_time: 4m
         alertname: ControllerStoreRecovering
         exp_alerts: []
-  - name: ControllerTasksFail rings
+  - name: ControllerTasksFail fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_tasks_failed_total{instance="n0"}', values: '0 0 1x20'}
@@ -260,10 +263,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: warning}
             exp_annotations:
-              summary: "n0 met an error that it did not expect"
-              description: "The work was left out; the log has it."
+              summary: "A task on controller n0 failed with an unexpected error"
+              description: "The controller skipped the task. Search its log for event=task_failed."
               runbook_url: "docs/runbooks/ControllerTasksFail.md"
-  - name: ControllerTasksFail keeps silent
+  - name: ControllerTasksFail does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_tasks_failed_total{instance="n0"}', values: '3x40'}
@@ -271,7 +274,7 @@ tests:
       - eval_time: 20m
         alertname: ControllerTasksFail
         exp_alerts: []
-  - name: ControllerOverloaded rings
+  - name: ControllerOverloaded fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_loop_mailbox_full_total{instance="n0"}', values: '0 0 5x20'}
@@ -282,9 +285,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, severity: warning}
             exp_annotations:
-              summary: "n0 refuses requests, because too many wait"
+              summary: "Controller n0 is overloaded and rejects requests"
+              description: "An internal queue is full. Check the disk latency and the request rate."
               runbook_url: "docs/runbooks/ControllerOverloaded.md"
-  - name: ControllerOverloaded keeps silent
+  - name: ControllerOverloaded does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_loop_mailbox_full_total{instance="n0"}', values: '5x20'}
@@ -293,7 +297,7 @@ tests:
       - eval_time: 10m
         alertname: ControllerOverloaded
         exp_alerts: []
-  - name: ControllerVersionsDiffer rings
+  - name: ControllerVersionsDiffer fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_build_info{instance="n0",version="1"}', values: '1x100'}
@@ -304,10 +308,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "2 versions of mqcontroller run in one cluster"
-              description: "New features wait until every controller knows them."
+              summary: "The controllers run 2 different versions"
+              description: "New features stay disabled until every controller supports them."
               runbook_url: "docs/runbooks/ControllerVersionsDiffer.md"
-  - name: ControllerVersionsDiffer keeps silent
+  - name: ControllerVersionsDiffer does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_build_info{instance="n0",version="2"}', values: '1x100'}
@@ -316,7 +320,7 @@ tests:
       - eval_time: 90m
         alertname: ControllerVersionsDiffer
         exp_alerts: []
-  - name: ControllerMembershipsDiffer rings
+  - name: ControllerMembershipsDiffer fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_cluster_voters{instance="n0"}', values: '3x20'}
@@ -327,10 +331,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Controllers disagree on how many of them vote"
-              description: "One is cut off, or was removed and still runs."
+              summary: "The controllers disagree on the number of voters"
+              description: "A controller is partitioned, or was removed and is still running."
               runbook_url: "docs/runbooks/ControllerMembershipsDiffer.md"
-  - name: ControllerMembershipsDiffer keeps silent
+  - name: ControllerMembershipsDiffer does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_cluster_voters{instance="n0"}', values: '3 3 5x20'}
@@ -339,7 +343,7 @@ tests:
       - eval_time: 9m
         alertname: ControllerMembershipsDiffer
         exp_alerts: []
-  - name: ControllerStatesDiffer rings
+  - name: ControllerStatesDiffer fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_state_checkpoint_index{instance="n0"}', values: '100x10'}
@@ -355,13 +359,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Controllers do not hold the same after the same entry of their log"
-              description: "A bug, or a damaged memory. mqctl verify shows which one differs from the others."
+              summary: "The controllers have different states at the same Raft log index"
+              description: "The cause is a bug or faulty memory. Run mqctl verify to find the controller that differs."
               runbook_url: "docs/runbooks/ControllerStatesDiffer.md"
-  - name: ControllerStatesDiffer keeps silent
+  - name: ControllerStatesDiffer does not fire
     interval: 1m
     input_series:
-      # One is behind for a while, then one runs another version.
+      # A controller lags for a while; then one runs another version.
       - {series: 'mqcontroller_state_checkpoint_index{instance="n0"}', values: '200x5 300x5'}
       - {series: 'mqcontroller_state_checkpoint_index{instance="n1"}', values: '100x5 300x5'}
       - {series: 'mqcontroller_state_checkpoint_hash{instance="n0"}', values: '7x5 8x5'}
@@ -375,7 +379,7 @@ tests:
       - eval_time: 9m
         alertname: ControllerStatesDiffer
         exp_alerts: []
-  - name: ControllerConfigurationsDiffer rings
+  - name: ControllerConfigurationsDiffer fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_config_checksum{instance="n0"}', values: '1x20'}
@@ -386,10 +390,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Controllers would decide by different values of their configuration"
-              description: "mqctl config diff shows the keys. What holds changes with the leader."
+              summary: "The controllers have different configurations"
+              description: "The cluster's behaviour changes with its leader. Run mqctl config diff to list the keys."
               runbook_url: "docs/runbooks/ControllerConfigurationsDiffer.md"
-  - name: ControllerConfigurationsDiffer keeps silent
+  - name: ControllerConfigurationsDiffer does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_config_checksum{instance="n0"}', values: '1x30'}
@@ -398,7 +402,7 @@ tests:
       - eval_time: 25m
         alertname: ControllerConfigurationsDiffer
         exp_alerts: []
-  - name: BrokerGroupWithoutMaster rings
+  - name: BrokerGroupWithoutMaster fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_masters_missing{instance="n0"}', values: '2x10'}
@@ -411,10 +415,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Broker groups without a master, which take no writes: 2: C/broker-a, C/broker-b"
-              description: "mqctl group list --troubled names them, mqctl group describe GROUP says why nobody can be elected. http://n0:9880/#/group/C/broker-a http://n0:9880/#/group/C/broker-b"
+              summary: "Broker groups without a master: 2, including C/broker-a, C/broker-b"
+              description: "These groups accept no writes. Run mqctl group list --troubled to list them, and mqctl group describe GROUP to see what blocks the election. http://n0:9880/#/group/C/broker-a http://n0:9880/#/group/C/broker-b"
               runbook_url: "docs/runbooks/BrokerGroupWithoutMaster.md"
-  - name: BrokerGroupWithoutMaster keeps silent
+  - name: BrokerGroupWithoutMaster does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_masters_missing{instance="n0"}', values: '0x10'}
@@ -422,7 +426,7 @@ tests:
       - eval_time: 5m
         alertname: BrokerGroupWithoutMaster
         exp_alerts: []
-  - name: UncleanElection rings
+  - name: UncleanElection fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_unclean_elections_total{instance="n0"}', values: '0 0 1x20'}
@@ -432,10 +436,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "A master was elected from outside the SyncStateSet"
-              description: "Acknowledged messages may be lost. mqctl events names the group."
+              summary: "An unclean election took place"
+              description: "The new master may lack acknowledged messages. Run mqctl events to find the group."
               runbook_url: "docs/runbooks/UncleanElection.md"
-  - name: UncleanElection keeps silent
+  - name: UncleanElection does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_unclean_elections_total{instance="n0"}', values: '2x40'}
@@ -443,7 +447,7 @@ tests:
       - eval_time: 20m
         alertname: UncleanElection
         exp_alerts: []
-  - name: SyncStateSetOfOne rings
+  - name: SyncStateSetOfOne fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_isr_size_min{instance="n0"}', values: '1x20'}
@@ -454,10 +458,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "A broker group has nobody who could take over"
-              description: "Its SyncStateSet is its master alone."
+              summary: "A broker group has no in-sync slave"
+              description: "The group cannot fail over, because its SyncStateSet contains only the master."
               runbook_url: "docs/runbooks/SyncStateSetOfOne.md"
-  - name: SyncStateSetOfOne keeps silent
+  - name: SyncStateSetOfOne does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_isr_size_min{instance="n0"}', values: '2x20'}
@@ -466,7 +470,7 @@ tests:
       - eval_time: 15m
         alertname: SyncStateSetOfOne
         exp_alerts: []
-  - name: MastersChangeOften rings
+  - name: MastersChangeOften fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_elections_total{instance="n0",reason="master_dead",result="elected"}', values: '0+3x20'}
@@ -476,9 +480,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "45 elections of masters in a quarter of an hour"
+              summary: "45 master elections in 15 minutes"
+              description: "Run mqctl events to see the groups and the causes."
               runbook_url: "docs/runbooks/MastersChangeOften.md"
-  - name: MastersChangeOften keeps silent
+  - name: MastersChangeOften does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_elections_total{instance="n0",reason="master_dead",result="nobody"}', values: '0+9x20'}
@@ -487,7 +492,7 @@ tests:
       - eval_time: 15m
         alertname: MastersChangeOften
         exp_alerts: []
-  - name: RequestsFenced rings
+  - name: RequestsFenced fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fenced_requests_total{instance="n0",reason="stale_master_epoch"}', values: '0+120x20'}
@@ -497,9 +502,10 @@ tests:
         exp_alerts:
           - exp_labels: {reason: stale_master_epoch, severity: warning}
             exp_annotations:
-              summary: "2 requests a second are refused: stale_master_epoch"
+              summary: "The controllers reject 2 requests per second: stale_master_epoch"
+              description: "A broker keeps sending requests that the state of its group does not allow."
               runbook_url: "docs/runbooks/RequestsFenced.md"
-  - name: RequestsFenced keeps silent
+  - name: RequestsFenced does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fenced_requests_total{instance="n0",reason="stale_master_epoch"}', values: '0+10x20'}
@@ -507,7 +513,7 @@ tests:
       - eval_time: 15m
         alertname: RequestsFenced
         exp_alerts: []
-  - name: ConnectionsRejected rings
+  - name: ConnectionsRejected fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_rejected_total{instance="n0",reason="unknown_protocol"}', values: '0+120x30'}
@@ -517,9 +523,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: n0, reason: unknown_protocol, severity: warning}
             exp_annotations:
-              summary: "n0 ends 2 connections a second: unknown_protocol"
+              summary: "Controller n0 rejects 2 connections per second: unknown_protocol"
+              description: "The controller's log has the addresses of the clients."
               runbook_url: "docs/runbooks/ConnectionsRejected.md"
-  - name: ConnectionsRejected keeps silent
+  - name: ConnectionsRejected does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_rejected_total{instance="n0",reason="unknown_protocol"}', values: '0+10x30'}
@@ -527,7 +534,7 @@ tests:
       - eval_time: 25m
         alertname: ConnectionsRejected
         exp_alerts: []
-  - name: BrokerGroupMixed rings
+  - name: BrokerGroupMixed fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_broker_groups_mixed{instance="n0"}', values: '1x1600'}
@@ -537,10 +544,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info}
             exp_annotations:
-              summary: "Broker groups of which only some replicas have the agent: 1"
-              description: "The weaker rule holds in them."
+              summary: "Broker groups in which only some replicas run the agent: 1"
+              description: "A master without the agent holds no lease, so split-brain is possible."
               runbook_url: "docs/runbooks/BrokerGroupMixed.md"
-  - name: BrokerGroupMixed keeps silent
+  - name: BrokerGroupMixed does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_broker_groups_mixed{instance="n0"}', values: '1x60 0x1600'}
@@ -548,7 +555,7 @@ tests:
       - eval_time: 25h
         alertname: BrokerGroupMixed
         exp_alerts: []
-  - name: SlaveDelayed rings
+  - name: SlaveDelayed fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_slave_lag_max_seconds{instance="n0"}', values: '10x10'}
@@ -558,10 +565,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "A slave is 10s behind its master"
-              description: "mqctl group describe GROUP shows the lag of each; with metricsPerBroker=true mqcontroller_slave_lag_seconds does."
+              summary: "A slave lags its master by 10s"
+              description: "Run mqctl group describe GROUP to see the lag of each slave. With metricsPerBroker=true, see mqcontroller_slave_lag_seconds."
               runbook_url: "docs/runbooks/SlaveDelayed.md"
-  - name: SlaveDelayed keeps silent
+  - name: SlaveDelayed does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_slave_lag_max_seconds{instance="n0"}', values: '1x10'}
@@ -569,7 +576,7 @@ tests:
       - eval_time: 5m
         alertname: SlaveDelayed
         exp_alerts: []
-  - name: SlaveFarBehind rings
+  - name: SlaveFarBehind fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_slave_lag_bytes_max{instance="n0"}', values: '5e7x10'}
@@ -579,10 +586,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "A slave lacks 47.68MiB of what its master has"
-              description: "mqctl group describe GROUP shows the lag of each; with metricsPerBroker=true mqcontroller_slave_lag_bytes does."
+              summary: "A slave lags its master by 47.68MiB"
+              description: "Run mqctl group describe GROUP to see the lag of each slave. With metricsPerBroker=true, see mqcontroller_slave_lag_bytes."
               runbook_url: "docs/runbooks/SlaveFarBehind.md"
-  - name: SlaveFarBehind keeps silent
+  - name: SlaveFarBehind does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_slave_lag_bytes_max{instance="n0"}', values: '5e7 0x10'}
@@ -590,7 +597,7 @@ tests:
       - eval_time: 3m
         alertname: SlaveFarBehind
         exp_alerts: []
-  - name: SlaveNotRunning rings
+  - name: SlaveNotRunning fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_slaves_disconnected{instance="n0"}', values: '1x10'}
@@ -600,10 +607,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Slaves that are not connected to their masters: 1"
-              description: "mqctl group list --troubled names their groups; with metricsPerBroker=true mqcontroller_slave_connected them."
+              summary: "Slaves without a replication connection to their master: 1"
+              description: "Run mqctl group list --troubled to find their groups. With metricsPerBroker=true, see mqcontroller_slave_connected."
               runbook_url: "docs/runbooks/SlaveNotRunning.md"
-  - name: SlaveNotRunning keeps silent
+  - name: SlaveNotRunning does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_slaves_disconnected{instance="n0"}', values: '0x10'}
@@ -611,7 +618,7 @@ tests:
       - eval_time: 5m
         alertname: SlaveNotRunning
         exp_alerts: []
-  - name: LogDamaged rings
+  - name: LogDamaged fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_log_differences{instance="n0",cluster="C",broker_name="broker-a",broker_id="2"}', values: '_ _ 3x10'}
@@ -621,10 +628,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: C, broker_name: broker-a, broker_id: "2"}
             exp_annotations:
-              summary: "The log of replica 2 of C/broker-a was damaged"
-              description: "mqctl group describe broker-a tells whether it is repaired. Look at its disk."
+              summary: "Corruption was found in the commit log of replica 2 of C/broker-a"
+              description: "Run mqctl group describe broker-a to see whether it is repaired, and check the replica's disk."
               runbook_url: "docs/runbooks/LogDamaged.md"
-  - name: LogDamaged keeps silent
+  - name: LogDamaged does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_log_differences{instance="n0",cluster="C",broker_name="broker-a",broker_id="2"}', values: '3 3 _x20'}
@@ -643,7 +650,7 @@ tests:
           - exp_labels: {severity: critical, cluster: C, broker_name: broker-a}
             exp_annotations:
               summary: "The master of C/broker-a does not report that it accepts writes"
-              description: "mqctl group describe broker-a shows the role that each replica reports."
+              description: "Run mqctl group describe broker-a to see the role that each replica reports."
               runbook_url: "docs/runbooks/MasterNotConfirmed.md"
   - name: MasterNotConfirmed ignores a short episode, and other problems
     interval: 1m
@@ -665,7 +672,7 @@ tests:
           - exp_labels: {severity: warning, cluster: C, broker_name: broker-a, broker_id: "2"}
             exp_annotations:
               summary: "Two brokers run as replica 2 of C/broker-a"
-              description: "mqctl group describe broker-a names the rejected one. Keep both stores."
+              description: "Run mqctl group describe broker-a to find the rejected broker. Keep both stores."
               runbook_url: "docs/runbooks/BrokerIdentityConflict.md"
   - name: BrokerIdentityConflict ignores a short episode, and other problems
     interval: 1m
@@ -686,8 +693,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: C, broker_name: broker-a, broker_id: "2"}
             exp_annotations:
-              summary: "Replica 2 of C/broker-a is in sync, but unfit to take over"
-              description: "mqctl group describe broker-a shows the cause."
+              summary: "Replica 2 of C/broker-a is in sync, but unfit to become master"
+              description: "Run mqctl group describe broker-a to see the cause."
               runbook_url: "docs/runbooks/SlaveUnfit.md"
   - name: SlaveUnfit ignores a short episode, and other problems
     interval: 1m
@@ -698,7 +705,7 @@ tests:
       - eval_time: 6m
         alertname: SlaveUnfit
         exp_alerts: []
-  - name: ReplicaDead rings
+  - name: ReplicaDead fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_replicas{instance="n0"}', values: '4x20'}
@@ -709,10 +716,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Registered replicas that are dead: 1"
-              description: "mqctl group list --troubled names their groups. One that will not come back is replaced by mqctl group replace."
+              summary: "Dead replicas: 1"
+              description: "Run mqctl group list --troubled to find their groups. Restart the brokers, or replace them with mqctl group replace."
               runbook_url: "docs/runbooks/ReplicaDead.md"
-  - name: ReplicaDead keeps silent
+  - name: ReplicaDead does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_replicas{instance="n0"}', values: '4x20'}
@@ -721,7 +728,7 @@ tests:
       - eval_time: 15m
         alertname: ReplicaDead
         exp_alerts: []
-  - name: MastersFence rings
+  - name: MastersFence fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fencings_total{instance="n0"}', values: '0 0 1x20'}
@@ -732,10 +739,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Masters that stopped to take writes without being told to, in ten minutes: 1"
-              description: "They reach neither the controllers nor all of their slaves, or were replaced."
+              summary: "Unplanned fencings of masters in 10 minutes: 1"
+              description: "A master stopped accepting writes. It could reach neither the controllers nor all its in-sync slaves, or it was replaced."
               runbook_url: "docs/runbooks/MastersFence.md"
-  - name: MastersFence keeps silent
+  - name: MastersFence does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fencings_total{instance="n0"}', values: '3x40'}
@@ -744,7 +751,7 @@ tests:
       - eval_time: 20m
         alertname: MastersFence
         exp_alerts: []
-  - name: MastersFence keeps silent when it was planned
+  - name: MastersFence does not fire when it was planned
     interval: 1m
     input_series:
       - {series: 'mqcontroller_fencings_total{instance="n0"}', values: '3 3 4x40'}
@@ -754,7 +761,7 @@ tests:
       - eval_time: 5m
         alertname: MastersFence
         exp_alerts: []
-  - name: AgentsFenced rings
+  - name: AgentsFenced fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_agents_fenced{instance="n0"}', values: '1x10'}
@@ -764,9 +771,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Brokers that have no role: 1"
+              summary: "Fenced brokers: 1"
+              description: "These brokers neither accept writes nor replicate. Run mqctl group list --troubled to find their groups."
               runbook_url: "docs/runbooks/AgentsFenced.md"
-  - name: AgentsFenced keeps silent
+  - name: AgentsFenced does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_agents_fenced{instance="n0"}', values: '1 0x10'}
@@ -774,7 +782,7 @@ tests:
       - eval_time: 4m
         alertname: AgentsFenced
         exp_alerts: []
-  - name: ControllerCertificateExpires rings
+  - name: ControllerCertificateExpires fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_certificate_expiry_seconds{instance="n0"}', values: '86400x20'}
@@ -784,10 +792,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n0}
             exp_annotations:
-              summary: "The certificate of n0 is valid for 1d 0h 0m 0s"
-              description: "Those who check certificates don't connect to it after that."
+              summary: "The TLS certificate of controller n0 expires in 1d 0h 0m 0s"
+              description: "Clients that verify the certificate cannot connect after it has expired."
               runbook_url: "docs/runbooks/ControllerCertificateExpires.md"
-  - name: ControllerCertificateExpires keeps silent
+  - name: ControllerCertificateExpires does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_certificate_expiry_seconds{instance="n0"}', values: '2000000x20'}
@@ -795,7 +803,7 @@ tests:
       - eval_time: 15m
         alertname: ControllerCertificateExpires
         exp_alerts: []
-  - name: ControllersOpenToEverybody rings
+  - name: ControllersOpenToEverybody fires
     interval: 1m
     input_series:
       - {series: 'mqcontroller_open_to_everybody{instance="n0"}', values: '1x70'}
@@ -805,10 +813,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info}
             exp_annotations:
-              summary: "The controllers serve whoever reaches their port"
-              description: "authenticationEnabled is not in force. mqctl security tells who would be shut out by it."
+              summary: "The controllers do not enforce authentication"
+              description: "Any client that can reach their port has full access. Run mqctl security to see which clients authenticationEnabled would reject."
               runbook_url: "docs/runbooks/ControllersOpenToEverybody.md"
-  - name: ControllersOpenToEverybody keeps silent
+  - name: ControllersOpenToEverybody does not fire
     interval: 1m
     input_series:
       - {series: 'mqcontroller_open_to_everybody{instance="n0"}', values: '0x70'}

@@ -32,7 +32,7 @@ public final class AccessMetrics implements AccessObserver {
     private static Counter counter(Metrics metrics, Right right, String result) {
         return metrics.counter(
                 "requests.unauthorized",
-                "Requests without a right to them, by that right and by what came of them.",
+                "Requests without the required permission, by permission and by whether they were refused or served.",
                 "right",
                 right.name().toLowerCase(Locale.ROOT),
                 "result",
@@ -49,13 +49,13 @@ public final class AccessMetrics implements AccessObserver {
         metrics.gauge(
                 "open.to.everybody",
                 "",
-                "Whether requests are served whoever asks (authenticationEnabled).",
+                "1 if authentication is not enforced (see authenticationEnabled), otherwise 0.",
                 inForce,
                 supplier -> supplier.getAsBoolean() ? 0 : 1);
         metrics.gauge(
                 "certificate.expiry",
                 "seconds",
-                "Time for which the certificate of this controller is valid still; NaN for one that it has made itself.",
+                "Time until this controller's TLS certificate expires; NaN for a certificate that it generated.",
                 certificateValidUntil,
                 until -> until.get()
                         .map(end -> Duration.between(Instant.now(), end).toMillis() / 1_000.0)

@@ -19,8 +19,7 @@ public final class AgentMetrics extends ConnectionMetrics implements AgentObserv
                 metrics,
                 "agent",
                 metrics.counter(
-                        "agent.reading.paused",
-                        "How often reading from an agent's connection stopped until it could be served."));
+                        "agent.reading.paused", "Times that backpressure paused reading from an agent's connection."));
         for (ClientFrame.KindCase kind : ClientFrame.KindCase.values()) {
             kinds.put(kind, of(kind, metrics));
         }
@@ -34,10 +33,10 @@ public final class AgentMetrics extends ConnectionMetrics implements AgentObserv
                 : kind.name().toLowerCase(Locale.ROOT);
         return new RequestMetrics(
                 metrics.timer(
-                        "agent.request.duration", "Time from an agent's whole request to its answer.", "kind", label),
+                        "agent.request.duration", "Latency of requests from agents and tools, by kind.", "kind", label),
                 result -> metrics.counter(
                         "agent.requests",
-                        "Requests of agents and tools, by kind and result.",
+                        "Requests from agents and tools, by kind and result.",
                         "kind",
                         label,
                         "result",
@@ -45,8 +44,7 @@ public final class AgentMetrics extends ConnectionMetrics implements AgentObserv
     }
 
     private static Counter pushes(String result, Metrics metrics) {
-        return metrics.counter(
-                "agent.pushes", "News of a group to its agents over their own connections.", "result", result);
+        return metrics.counter("agent.pushes", "Group updates pushed to agents, by result.", "result", result);
     }
 
     @Override

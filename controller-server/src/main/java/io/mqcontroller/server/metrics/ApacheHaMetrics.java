@@ -23,14 +23,15 @@ public final class ApacheHaMetrics {
     /** Registers the metrics; they are updated for each scrape. */
     public ApacheHaMetrics(Metrics metrics, Supplier<ControllerView> view) {
         this.view = Objects.requireNonNull(view, "view");
-        timeDiff = gauge("rocketmq.ha.time.diff", "Milliseconds since this slave had everything.", metrics);
+        timeDiff = gauge(
+                "rocketmq.ha.time.diff", "Milliseconds since this slave was last caught up with its master.", metrics);
         unsyncMessages = gauge(
                 "rocketmq.ha.unsync.messages",
-                "Messages that this slave does not have yet, as its master's agent counts them.",
+                "Messages that this slave lacks, as counted by its master's agent.",
                 metrics);
         status = gauge(
                 "rocketmq.broker.status",
-                "Always 1; the label status says RUNNING, OUT_OF_SYNC, DISCONNECTED or DEAD.",
+                "Always 1. The status label is RUNNING, OUT_OF_SYNC, DISCONNECTED or DEAD.",
                 metrics);
         metrics.beforeEachPage(this::refresh);
     }

@@ -77,12 +77,12 @@ public final class ApacheMetrics implements ApacheNames {
                 .tags(common)
                 .register(metrics.registry());
         Gauge.builder("dledger.disk.usage", storeBytes::getAsLong)
-                .description("Size of the store of this controller.")
+                .description("Size of this controller's store.")
                 .baseUnit("bytes")
                 .tags(common)
                 .register(metrics.registry());
         MultiGauge active = MultiGauge.builder("active.broker.num")
-                .description("Live brokers of each group; only on the leader.")
+                .description("Live brokers in each group. Leader only.")
                 .tags(common)
                 .register(metrics.registry());
         metrics.beforeEachPage(() -> active.register(
@@ -114,16 +114,20 @@ public final class ApacheMetrics implements ApacheNames {
         boolean failed = responseCode == 1 || responseCode == 2;
         count(
                 "request",
-                "Requests of brokers and tools.",
+                "Requests over RocketMQ's protocol, by type and status.",
                 Tags.of("request_type", type, "request_handle_status", failed ? "failed" : "success"));
-        time("request.latency", "Time of a request to its answer.", Tags.of("request_type", type), elapsedNanos);
+        time(
+                "request.latency",
+                "Latency of requests over RocketMQ's protocol, by type.",
+                Tags.of("request_type", type),
+                elapsedNanos);
     }
 
     @Override
     public void onElection(GroupKey group, boolean found) {
         count(
                 "election",
-                "Elections of masters.",
+                "Master elections, by group and result.",
                 labelsOf(group).and("election_result", found ? "new_master_elected" : "no_master_elected"));
     }
 
@@ -132,7 +136,7 @@ public final class ApacheMetrics implements ApacheNames {
         onProposal("success");
         time(
                 "dledger.op.latency",
-                "Time of a proposal until it is committed.",
+                "Time from a Raft proposal until it is committed.",
                 Tags.of("dledger_operation", "append", "dLedger_operation_status", "success"),
                 elapsedNanos);
     }
@@ -145,7 +149,7 @@ public final class ApacheMetrics implements ApacheNames {
     private void onProposal(String result) {
         count(
                 "dledger.op",
-                "Proposals to the log.",
+                "Raft proposals, by status.",
                 Tags.of("dledger_operation", "append", "dLedger_operation_status", result));
     }
 

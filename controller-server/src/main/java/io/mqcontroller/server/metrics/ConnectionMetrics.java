@@ -23,7 +23,14 @@ abstract class ConnectionMetrics implements ConnectionObserver {
         for (CloseReason reason : CloseReason.values()) {
             cuts.put(reason, metrics.rejected(reason.name().toLowerCase(Locale.ROOT)));
         }
-        metrics.gauge("connections", "", "Open connections.", connections, AtomicInteger::get, "listener", listener);
+        metrics.gauge(
+                "connections",
+                "",
+                "Open connections, by listener.",
+                connections,
+                AtomicInteger::get,
+                "listener",
+                listener);
     }
 
     @Override

@@ -63,44 +63,47 @@ public final class ControllerMetrics implements ControllerObserver {
             refused.put(
                     refusal,
                     metrics.counter(
-                            "fenced.requests", "Requests that were refused, by reason.", "reason", label(refusal)));
+                            "fenced.requests",
+                            "Requests that the controller rejected, by reason.",
+                            "reason",
+                            label(refusal)));
         }
-        unclean = metrics.counter(
-                "unclean.elections",
-                "Masters elected from outside the SyncStateSet: acknowledged messages may be lost.");
+        unclean = metrics.counter("unclean.elections", "Elections of a master that may lack acknowledged messages.");
         nobodyEligible = metrics.counter(
                 "nobody.eligible",
-                "How often a group had no master and nobody who may become it, or for another reason than before.");
-        altered = metrics.counter("sync.state.set.changes", "SyncStateSets changed as their masters asked for.");
+                "Times that a group needed a master and had no eligible replica, counted again when the cause changes.");
+        altered = metrics.counter("sync.state.set.changes", "SyncStateSet changes requested by masters and committed.");
         settled = metrics.counter(
                 "sync.state.set.settlements",
-                "Old SyncStateSets confirmed under a higher epoch, to end the wait of a master.");
-        adopted = metrics.counter("replicas.adopted", "Replicas taken in that these controllers did not know.");
-        leasesGranted = metrics.counter("leases.granted", "Leases granted to masters, one for each heartbeat.");
+                "Unchanged SyncStateSets confirmed under a higher epoch, to settle a master's pending change.");
+        adopted = metrics.counter(
+                "replicas.adopted",
+                "Replicas that these controllers did not know and adopted with their existing ids.");
+        leasesGranted = metrics.counter("leases.granted", "Leases granted to masters, one per heartbeat.");
         for (LeaseRefusal reason : LeaseRefusal.values()) {
             leasesRefused.put(
                     reason,
                     metrics.counter(
                             "leases.refused",
-                            "Heartbeats of agents that call themselves master and got no lease, by reason.",
+                            "Heartbeats in which an agent reported the master role and got no lease, by reason.",
                             "reason",
                             label(reason)));
         }
-        leasesGivenBack = metrics.counter("leases.given.back", "Masters that resigned and gave their lease back.");
+        leasesGivenBack = metrics.counter("leases.given.back", "Leases released by masters that resigned.");
         electionsHeldUp = metrics.counter(
-                "elections.held.up", "Elections that had to wait for the lease of the master before to run out.");
-        fencings = metrics.counter("fencings", "How often agents have fenced their brokers, as they say.");
+                "elections.held.up", "Master elections that waited for the previous master's lease to expire.");
+        fencings = metrics.counter("fencings", "Times that agents fenced their brokers, as reported by the agents.");
         agentHeartbeats = heartbeats("agent");
         heartbeats = heartbeats("broker");
         relayedHeartbeats = heartbeats("controller");
         mailboxFull =
-                metrics.counter("loop.mailbox.full", "Events refused because too much waited for the controller loop.");
-        turns = metrics.counter("loop.turns", "Turns of the controller loop.");
-        events = metrics.counter("loop.events", "Events that the turns of the controller loop took in.");
-        batches = metrics.counter("decision.batches", "Batches of decisions that were proposed.");
-        records = metrics.counter("decision.records", "Decisions in these batches.");
+                metrics.counter("loop.mailbox.full", "Events rejected because the controller loop's queue was full.");
+        turns = metrics.counter("loop.turns", "Iterations of the controller loop.");
+        events = metrics.counter("loop.events", "Events processed by the controller loop.");
+        batches = metrics.counter("decision.batches", "Batches of decisions proposed to the Raft log.");
+        records = metrics.counter("decision.records", "Decisions proposed to the Raft log.");
         tasksFailed = metrics.counter(
-                "tasks.failed", "Pieces of work that met an error and were left out; the log has each.");
+                "tasks.failed", "Tasks skipped after an unexpected error. Each is logged as event=task_failed.");
     }
 
     /**
@@ -111,42 +114,48 @@ public final class ControllerMetrics implements ControllerObserver {
      */
     public void watch(
             Supplier<ControllerView> view, Supplier<Integer> mailboxDepth, Predicate<GroupKey> expectsOneReplica) {
-        gauge("broker.groups", "Broker groups.", view, v -> v.metadata()
+        gauge("broker.groups", "Registered broker groups.", view, v -> v.metadata()
                 .groups()
                 .size());
         gauge("replicas", "Registered replicas.", view, ControllerView::replicas);
         gauge(
                 "replicas.alive",
-                "Registered replicas that are alive; only on the leader.",
+                "Registered replicas that are alive. Leader only.",
                 view,
                 v -> onlyLeading(v, v.replicasAlive()));
         metrics.gauge(
                 "heartbeat.lag.max",
                 "seconds",
-                "Time since the heartbeat of that living replica which has been silent the longest; only on the leader.",
+                "Longest time since the last heartbeat of any live replica. Leader only.",
                 view,
                 v -> onlyLeading(v.get(), v.get().longestSilenceMs() / 1_000.0));
         gauge(
                 "masters.missing",
-                "Groups without a master that had one, or whose master is dead; only on the leader.",
+                "Groups that have lost their master, or whose master is dead. Leader only.",
                 view,
                 v -> onlyLeading(v, v.groupsWithoutMaster() + v.groupsWithDeadMaster()));
         gauge(
                 "groups.never.elected",
-                "Groups that still wait for their first master.",
+                "Groups that are waiting for their first master.",
                 view,
                 ControllerView::groupsNeverElected);
         gauge(
                 "isr.size.min",
-                "Size of the smallest SyncStateSet of a group that has a master, and is not meant to have one replica; 0 without"
-                        + " one.",
+                "Size of the smallest SyncStateSet among groups with a master, except groupsWithOneReplica; 0 if there is none.",
                 view,
                 v -> smallestSyncStateSet(v, expectsOneReplica));
-        gauge("inflight.proposals", "Batches of decisions on their way.", view, ControllerView::inflightProposals);
-        gauge("waiting.answers", "Answers that wait for a commit or a read.", view, ControllerView::waitingAnswers);
+        gauge(
+                "inflight.proposals",
+                "Batches of decisions that are proposed but not yet committed.",
+                view,
+                ControllerView::inflightProposals);
+        gauge(
+                "waiting.answers",
+                "Responses that are waiting for a commit or a linearizable read.",
+                view,
+                ControllerView::waitingAnswers);
         watchAgents(view);
-        metrics.gauge(
-                "loop.mailbox.depth", "", "Events that wait for the controller loop.", mailboxDepth, Supplier::get);
+        metrics.gauge("loop.mailbox.depth", "", "Events in the controller loop's queue.", mailboxDepth, Supplier::get);
     }
 
     private static int smallestSyncStateSet(ControllerView view, Predicate<GroupKey> expectsOneReplica) {
@@ -171,40 +180,44 @@ public final class ControllerMetrics implements ControllerObserver {
         metrics.gauge(
                 "config.checksum",
                 "",
-                "A checksum of those values of the configuration that should be alike on all controllers.",
+                "Checksum of the configuration values that should be equal on all controllers.",
                 checksum,
                 LongSupplier::getAsLong);
     }
 
     private void watchAgents(Supplier<ControllerView> view) {
-        gauge("replicas.with.agent", "Registered replicas with an agent.", view, ControllerView::replicasWithAgent);
+        gauge(
+                "replicas.with.agent",
+                "Registered replicas that run the agent.",
+                view,
+                ControllerView::replicasWithAgent);
         gauge(
                 "broker.groups.mixed",
-                "Groups in which some replicas have an agent and some have none: the weaker rule holds in them.",
+                "Groups in which only some replicas run the agent.",
                 view,
                 ControllerView::groupsMixed);
-        gaugeOfAgents("agents.master", "Agents that say they are master.", view, AgentsView::masters);
-        gaugeOfAgents("agents.slave", "Agents that say they are slave.", view, AgentsView::slaves);
-        gaugeOfAgents("agents.fenced", "Agents that say they are fenced.", view, AgentsView::fenced);
+        gaugeOfAgents("agents.master", "Agents that report the master role.", view, AgentsView::masters);
+        gaugeOfAgents("agents.slave", "Agents that report the slave role.", view, AgentsView::slaves);
+        gaugeOfAgents("agents.fenced", "Agents that report that their broker is fenced.", view, AgentsView::fenced);
         gaugeOfAgents(
                 "slaves.connected",
-                "Slaves that the agents of masters see connected.",
+                "Slaves with a replication connection, as reported by their masters' agents.",
                 view,
                 AgentsView::slavesConnected);
         gaugeOfAgents(
                 "slaves.disconnected",
-                "Slaves that the agents of their masters do not see connected.",
+                "Slaves without a replication connection, as reported by their masters' agents.",
                 view,
                 AgentsView::slavesNotConnected);
         gaugeOfAgents(
                 "slave.lag.bytes.max",
-                "What the slave that is furthest behind does not have yet.",
+                "Largest replication lag of any slave, in bytes.",
                 view,
                 agents -> agents.longestLagBytes() < 0 ? Double.NaN : agents.longestLagBytes());
         metrics.gauge(
                 "slave.lag.max",
                 "seconds",
-                "Time since the slave that is furthest behind had everything; only on the leader.",
+                "Longest time since any slave was last caught up with its master. Leader only.",
                 view,
                 v -> onlyLeading(
                         v.get(),
@@ -214,7 +227,7 @@ public final class ControllerMetrics implements ControllerObserver {
         metrics.gauge(
                 "agent.lease.remaining.min",
                 "seconds",
-                "The shortest lease that a master had left when it said so; -1 without masters; only on the leader.",
+                "Shortest remaining lease reported by any master; -1 without masters. Leader only.",
                 view,
                 v -> onlyLeading(
                         v.get(),
@@ -225,7 +238,7 @@ public final class ControllerMetrics implements ControllerObserver {
 
     private void gaugeOfAgents(
             String name, String help, Supplier<ControllerView> view, ToDoubleFunction<AgentsView> value) {
-        gauge(name, help + " Only on the leader.", view, v -> onlyLeading(v, value.applyAsDouble(v.agents())));
+        gauge(name, help + " Leader only.", view, v -> onlyLeading(v, value.applyAsDouble(v.agents())));
     }
 
     private static double onlyLeading(ControllerView view, double value) {
@@ -240,7 +253,7 @@ public final class ControllerMetrics implements ControllerObserver {
     private Counter elections(ElectionReason reason, String result) {
         return metrics.counter(
                 "elections",
-                "Elections of masters that took effect, by reason and result.",
+                "Committed master elections, by reason and result.",
                 "reason",
                 label(reason),
                 "result",
@@ -249,7 +262,10 @@ public final class ControllerMetrics implements ControllerObserver {
 
     private Counter heartbeats(String from) {
         return metrics.counter(
-                "heartbeats", "Heartbeats of brokers, as they came or passed on by another controller.", "from", from);
+                "heartbeats",
+                "Broker heartbeats, by source: an agent, an unmodified broker, or a forwarding controller.",
+                "from",
+                from);
     }
 
     private static String label(Enum<?> value) {
@@ -318,7 +334,7 @@ public final class ControllerMetrics implements ControllerObserver {
 
     @Override
     public void onHeartbeatRefused(String reason) {
-        metrics.counter("heartbeats.refused", "Heartbeats that did not count, by reason.", "reason", reason)
+        metrics.counter("heartbeats.refused", "Rejected heartbeats, by reason.", "reason", reason)
                 .increment();
     }
 

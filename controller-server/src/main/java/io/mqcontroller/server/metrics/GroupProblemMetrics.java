@@ -26,13 +26,11 @@ public final class GroupProblemMetrics {
         problem = metrics.multiGauge(
                 "group.problem",
                 "",
-                "1: something is wrong with this group, by the worst reason. Only the worst 100 have a series, and only on the"
-                        + " leader.");
+                "1 for a group with a problem; reason is its worst one. Limited to the worst 100 groups. Leader only.");
         replicaProblem = metrics.multiGauge(
                 "replica.problem",
                 "",
-                "1: a second broker runs with this replica's identity, or it is in the SyncStateSet but unfit to take over. At most 100"
-                        + " have a series, and only on the leader.");
+                "1 for a replica that has an identity conflict, or is in sync but unfit. Limited to 100 series. Leader only.");
         metrics.beforeEachPage(this::refresh);
     }
 

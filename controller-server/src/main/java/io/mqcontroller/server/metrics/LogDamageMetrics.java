@@ -24,10 +24,9 @@ public final class LogDamageMetrics {
         differences = metrics.multiGauge(
                 "log.differences",
                 "",
-                "Places where the log of this replica was found to differ from its master's; an hour after the last one it"
-                        + " goes.");
+                "Ranges in which this replica's commit log differed from its master's. Removed an hour after the last one.");
         damaged = metrics.multiGauge(
-                "log.damaged", "", "1: the log of this replica holds what is wrong; 0: that is repaired.");
+                "log.damaged", "", "1 while this replica's commit log is corrupt, 0 after it is repaired.");
         metrics.beforeEachPage(this::refresh);
     }
 

@@ -72,16 +72,16 @@ public final class Metrics implements AutoCloseable {
         new UptimeMetrics().bindTo(registry);
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
             FunctionCounter.builder("process.cpu", system, bean -> bean.getProcessCpuTime() / 1e9)
-                    .description("Processor time of this process, in user and system mode.")
+                    .description("User and system CPU time of this process.")
                     .baseUnit("seconds")
                     .register(registry);
         }
         Gauge.builder(PREFIX + "build.info", () -> 1)
-                .description("Always 1; the labels say which build runs.")
+                .description("Always 1. The labels are the versions of mqcontroller and Java.")
                 .tag("version", version)
                 .tag("java_version", Runtime.version().toString())
                 .register(registry);
-        gauge("disk.free", "bytes", "Room left on the disk of controllerStorePath.", store, path -> path.toFile()
+        gauge("disk.free", "bytes", "Free space on the disk of controllerStorePath.", store, path -> path.toFile()
                 .getUsableSpace());
     }
 
@@ -129,7 +129,7 @@ public final class Metrics implements AutoCloseable {
 
     /** The counter of connections that this side closed, for one reason. */
     Counter rejected(String reason) {
-        return counter("rejected", "Connections that this side ended, by reason.", "reason", reason);
+        return counter("rejected", "Connections that this controller rejected or closed, by reason.", "reason", reason);
     }
 
     Timer timer(String name, String help, String... tags) {

@@ -47,22 +47,22 @@ public final class RaftMetrics implements RaftListener {
     public RaftMetrics(Metrics metrics, ApacheNames apache) {
         this.apache = apache;
         this.metrics = metrics;
-        this.syncs = metrics.timer("fsync.duration", "Time of one synced write to the Raft log.");
-        this.syncedEntries = metrics.counter("synced.entries", "Entries that synced writes have made durable.");
-        this.commits =
-                metrics.timer("commit.duration", "Time from a proposal made here until it was committed and applied.");
+        this.syncs = metrics.timer("fsync.duration", "Latency of a write to the Raft log, including its fsync.");
+        this.syncedEntries = metrics.counter("synced.entries", "Raft log entries written to disk.");
+        this.commits = metrics.timer(
+                "commit.duration", "Time from a proposal on this controller until it is committed and applied.");
         for (Rejection reason : Rejection.values()) {
             refused.put(reason, failed(reason.name().toLowerCase(Locale.ROOT)));
         }
         this.unknown = failed("unknown_outcome");
-        this.mailboxFull =
-                metrics.counter("raft.mailbox.full", "Refusals because too much waited for the Raft thread.");
-        this.turns = metrics.counter("raft.turns", "Turns of the Raft thread.");
-        this.events = metrics.counter("raft.events", "Events that the turns of the Raft thread took in.");
-        this.leaderChanges =
-                metrics.counter("leader.changes", "How often this controller saw another leader than before.");
-        this.snapshotsTaken = metrics.timer("snapshot.duration", "Time to take a snapshot and make it durable.");
-        this.snapshotsInstalled = metrics.counter("snapshots.installed", "Snapshots taken over from a leader.");
+        this.mailboxFull = metrics.counter(
+                "raft.mailbox.full", "Requests and messages rejected because a queue of the Raft thread was full.");
+        this.turns = metrics.counter("raft.turns", "Iterations of the Raft thread's loop.");
+        this.events = metrics.counter("raft.events", "Events processed by the Raft thread.");
+        this.leaderChanges = metrics.counter("leader.changes", "Leader changes seen by this controller.");
+        this.snapshotsTaken = metrics.timer("snapshot.duration", "Time to take a snapshot and write it to disk.");
+        this.snapshotsInstalled =
+                metrics.counter("snapshots.installed", "Snapshots received from a leader and installed.");
     }
 
     /**
@@ -72,56 +72,67 @@ public final class RaftMetrics implements RaftListener {
     public void watch(Supplier<RaftStatus> status) {
         gauge(
                 "has.leader",
-                "Whether this controller knows a leader (1) or not (0).",
+                "1 if this controller knows a leader, otherwise 0.",
                 status,
                 s -> s.leader().isPresent() ? 1 : 0);
         gauge(
                 "is.leader",
-                "Whether this controller leads and may decide (1) or not (0).",
+                "1 if this controller is the leader and ready to serve, otherwise 0.",
                 status,
                 s -> s.role() == RoleName.LEADER && s.ready() ? 1 : 0);
-        gauge("term", "Raft's current term.", status, RaftStatus::term);
-        gauge("commit.index", "Newest entry of the Raft log known to be committed.", status, RaftStatus::commitIndex);
-        gauge("applied.index", "Newest entry of the Raft log that took effect here.", status, RaftStatus::appliedIndex);
-        gauge("last.index", "Newest entry of the Raft log here.", status, s -> s.last()
+        gauge("term", "Current Raft term.", status, RaftStatus::term);
+        gauge(
+                "commit.index",
+                "Index of the last Raft log entry known to be committed.",
+                status,
+                RaftStatus::commitIndex);
+        gauge(
+                "applied.index",
+                "Index of the last Raft log entry that this controller has applied.",
+                status,
+                RaftStatus::appliedIndex);
+        gauge("last.index", "Index of the last entry in this controller's Raft log.", status, s -> s.last()
                 .index());
-        gauge("durable.index", "Newest entry of the Raft log that is on disk here.", status, RaftStatus::durableIndex);
-        gauge("snapshot.index", "Last entry that the newest snapshot covers.", status, s -> s.snapshot()
+        gauge(
+                "durable.index",
+                "Index of the last Raft log entry on this controller's disk.",
+                status,
+                RaftStatus::durableIndex);
+        gauge("snapshot.index", "Index of the last entry in the latest snapshot.", status, s -> s.snapshot()
                 .index());
         gauge(
                 "store.recovering",
-                "Whether the store was damaged and is being filled from the leader (1): no vote meanwhile.",
+                "1 while this controller recovers a corrupt store from the leader and does not vote, otherwise 0.",
                 status,
                 s -> s.health().recovering() ? 1 : 0);
         gauge(
                 "disk.impaired",
-                "Whether the disk is slow or full (1), so that another controller should lead.",
+                "1 if the disk is full or too slow for a leader, otherwise 0.",
                 status,
                 s -> s.health().impaired() ? 1 : 0);
-        metrics.gauge("uncommitted", "bytes", "Size of entries that are not committed yet.", status, s -> s.get()
-                .uncommittedBytes());
+        metrics.gauge(
+                "uncommitted", "bytes", "Size of the Raft log entries that are not yet committed.", status, s -> s.get()
+                        .uncommittedBytes());
         metrics.gauge(
                 "cluster.voters",
                 "",
-                "Controllers whose majority decides, by the configuration in force here.",
+                "Voting controllers in the membership that this controller knows.",
                 status,
                 s -> s.get().configuration().voters().size());
         metrics.gauge(
                 "cluster.learners",
                 "",
-                "Controllers that get the log and do not vote, by the configuration in force here.",
+                "Non-voting controllers in the membership that this controller knows.",
                 status,
                 s -> s.get().configuration().learners().size());
         MultiGauge lag = metrics.multiGauge(
-                "follower.lag.entries",
-                "",
-                "Entries that the leader has and this follower has not; only on the leader.");
+                "follower.lag.entries", "", "Raft log entries that this follower lacks. Leader only.");
         MultiGauge lagTime = metrics.multiGauge(
                 "follower.lag",
                 "seconds",
-                "Time since what this follower holds was the leader's whole log; 0 if it still is; only on the leader.");
+                "Time since this follower was last caught up; 0 if it still is. Leader only.");
         MultiGauge inflight = metrics.multiGauge(
-                "follower.inflight", "", "Messages to this follower that it has not answered yet; only on the leader.");
+                "follower.inflight", "", "Raft messages that this follower has not yet acknowledged. Leader only.");
         metrics.beforeEachPage(() -> {
             RaftStatus now = status.get();
             lag.register(ofEachFollower(now, f -> now.last().index() - f.matchIndex()), true);
@@ -154,7 +165,10 @@ public final class RaftMetrics implements RaftListener {
 
     private Counter failed(String reason) {
         return metrics.counter(
-                "proposals.failed", "Proposals that were not committed, or may not have been.", "reason", reason);
+                "proposals.failed",
+                "Raft proposals that failed or whose outcome is unknown, by reason.",
+                "reason",
+                reason);
     }
 
     @Override

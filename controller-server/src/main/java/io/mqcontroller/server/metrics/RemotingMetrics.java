@@ -38,7 +38,8 @@ public final class RemotingMetrics extends ConnectionMetrics implements Remoting
                 metrics,
                 "remoting",
                 metrics.counter(
-                        "reading.paused", "How often reading from a connection stopped until it could be served."));
+                        "reading.paused",
+                        "Times that backpressure paused reading from a connection that uses RocketMQ's protocol."));
         this.apache = apache;
         codes = CODES.stream().collect(Collectors.toUnmodifiableMap(code -> code, code -> of(code, metrics)));
         notified = notifications("sent", metrics);
@@ -48,7 +49,11 @@ public final class RemotingMetrics extends ConnectionMetrics implements Remoting
     private static RequestMetrics of(int code, Metrics metrics) {
         String label = code == RequestCode.UNKNOWN ? "unknown" : Integer.toString(code);
         return new RequestMetrics(
-                metrics.timer("request.duration", "Time from a whole request to its answer.", "code", label),
+                metrics.timer(
+                        "request.duration",
+                        "Latency of requests over RocketMQ's protocol, by request code.",
+                        "code",
+                        label),
                 result -> metrics.counter(
                         "requests",
                         "Requests over RocketMQ's protocol, by request code and result.",
@@ -59,7 +64,11 @@ public final class RemotingMetrics extends ConnectionMetrics implements Remoting
     }
 
     private static Counter notifications(String result, Metrics metrics) {
-        return metrics.counter("role.notifications", "Notices of a new role to brokers (code 1008).", "result", result);
+        return metrics.counter(
+                "role.notifications",
+                "Role change notifications to brokers (request code 1008), by result.",
+                "result",
+                result);
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class RpcMetrics implements RpcObserver {
             accepted.put(
                     protocol,
                     metrics.counter(
-                            "connections.accepted", "Connections, by what they speak.", "protocol", label(protocol)));
+                            "connections.accepted", "Accepted connections, by protocol.", "protocol", label(protocol)));
         }
         for (Turned reason : Turned.values()) {
             turnedAway.put(reason, metrics.rejected(label(reason)));

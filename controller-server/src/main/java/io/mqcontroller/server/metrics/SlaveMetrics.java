@@ -24,10 +24,14 @@ public final class SlaveMetrics {
     /** Registers the metrics; they are updated for each scrape. */
     public SlaveMetrics(Metrics metrics, Supplier<ControllerView> view) {
         this.view = Objects.requireNonNull(view, "view");
-        lagMs = metrics.multiGauge("slave.lag", "seconds", "Time since this slave had everything.");
-        lagBytes = metrics.multiGauge("slave.lag.bytes", "", "What this slave does not have yet.");
+        lagMs = metrics.multiGauge(
+                "slave.lag", "seconds", "Time since this slave was last caught up with its master. Leader only.");
+        lagBytes = metrics.multiGauge(
+                "slave.lag.bytes", "", "Bytes of the commit log that this slave lacks. Leader only.");
         connected = metrics.multiGauge(
-                "slave.connected", "", "1: its master sees this slave connected; only of masters with an agent.");
+                "slave.connected",
+                "",
+                "1 if the master's agent reports this slave as connected, otherwise 0. Leader only.");
         metrics.beforeEachPage(this::refresh);
     }
 

@@ -26,13 +26,13 @@ public final class StateMetrics {
         metrics.gauge(
                 "state.checkpoint.index",
                 "",
-                "The entry after which mqcontroller_state_checkpoint_hash was taken.",
+                "Raft log index at which mqcontroller_state_checkpoint_hash was computed.",
                 this,
                 state -> state.shown.index() == 0 ? Double.NaN : state.shown.index());
         metrics.gauge(
                 "state.checkpoint.hash",
                 "",
-                "A hash of the replicated state after that entry: where the entry is the same, so is this.",
+                "Hash of the replicated state at mqcontroller_state_checkpoint_index. Equal indexes must have equal hashes.",
                 this,
                 state -> state.shown.hash());
     }

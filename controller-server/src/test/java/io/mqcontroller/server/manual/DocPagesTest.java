@@ -63,7 +63,7 @@ class DocPagesTest {
         for (String path : List.of("/runbooks/nothing", "/runbooks/..", "/docs/..%2Fpom.xml", "/docs/a.b")) {
             assertEquals(404, get(path).status(), path);
         }
-        assertTrue(text(get("/runbooks/")).contains("When an alarm rings"));
+        assertTrue(text(get("/runbooks/")).contains("<h1 id=\"runbooks\">"));
     }
 
     @Test

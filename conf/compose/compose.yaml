@@ -1,29 +1,29 @@
-# Three controllers, a name server, a group of two brokers with the agent, Prometheus and Grafana, to try things out on one machine.
-# The image of the controllers is loaded from its file first:
+# A trial cluster on one machine: three controllers, a name server, two brokers with the agent, Prometheus and Grafana.
+# Load the mqcontroller image from its file first:
 #   docker load -i mqcontroller-VERSION-image.tar
 #   docker compose -f conf/compose/compose.yaml up --detach
 name: mqcontroller
 
 x-controller: &controller
   image: &image mqcontroller:${MQCONTROLLER_VERSION:-0.3.0}
-  # No registry has it. What another one calls mqcontroller is not this.
+  # The image is not published, so an image of this name in a registry is something else.
   pull_policy: never
   restart: on-failure
   environment:
     MQCONTROLLER_CONTROLLERDLEGERGROUP: group1
-    # Each finds itself in it by its host name.
+    # Each controller finds itself in this list by its host name.
     MQCONTROLLER_CONTROLLERDLEGERPEERS: n0-controller-0:9877;n1-controller-1:9877;n2-controller-2:9877
 
-# RocketMQ's own broker, as released, from the volume that the name server's image fills; the agent and the Java are ours.
+# The agent and Java come from the mqcontroller image. RocketMQ comes from a volume that the name server's image fills.
 x-broker: &broker
   image: *image
   pull_policy: never
   restart: on-failure
-  # As process 1 the broker could not be killed by its companion (killFrozenBroker).
+  # The companion cannot kill a broker that is process 1 (killFrozenBroker).
   init: true
   command: mqbroker -c /etc/rocketmq/broker.conf
   depends_on: [namesrv]
-  # A master that ends passes on what is still sent to it.
+  # A stopping master needs time to forward sends to its successor.
   stop_grace_period: 45s
   environment:
     ROCKETMQ_HOME: /opt/rocketmq
@@ -83,7 +83,7 @@ services:
     restart: on-failure
     ports: ["127.0.0.1:3000:3000"]
     environment:
-      # Whoever reaches the port, which is this machine, may look without a login.
+      # The port is published on this machine only, so viewers need no authentication.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/mqcontroller.json
     volumes:

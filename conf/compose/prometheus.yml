@@ -1,4 +1,4 @@
-# Watches the controllers of compose.yaml.
+# Scrapes the controllers of compose.yaml.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

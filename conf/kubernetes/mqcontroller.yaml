@@ -1,5 +1,5 @@
-# Three controllers, for those who use no Helm. The image: docs/containers.md, or any with the archive at /opt/mqcontroller and a
-# Java 17. Brokers use
+# Three controllers without Helm. Use the image from docs/containers.md, or any image with Java 17 and the archive in
+# /opt/mqcontroller. Configure the brokers with:
 # controllerAddr = mqcontroller-0.mqcontroller:9877;mqcontroller-1.mqcontroller:9877;mqcontroller-2.mqcontroller:9877
 apiVersion: v1
 kind: Service
@@ -69,7 +69,7 @@ spec:
       containers:
         - name: mqcontroller
           image: mqcontroller:0.3.0
-          # SIGTERM hands leadership on before the process ends; exec lets it reach the JVM.
+          # exec lets SIGTERM reach the JVM, which transfers its leadership before it exits.
           command: ["/bin/sh", "-c", "exec env MQCONTROLLER_CONTROLLERDLEGERSELFID=n${HOSTNAME##*-} /opt/mqcontroller/bin/mqcontroller -c /etc/mqcontroller/controller.conf"]
           ports:
             - {name: controller, containerPort: 9877}
@@ -83,8 +83,8 @@ spec:
             periodSeconds: 2
           lifecycle:
             preStop:
-              # It hands leadership on and is not ready from then on; then there is time for the endpoints to forget this pod. Where
-              # nobody can take over it goes all the same.
+              # The drain transfers leadership and fails the readiness probe. The pause lets the endpoints drop this pod. The pod
+              # stops even if no other controller can take over.
               exec:
                 command:
                   - /bin/sh

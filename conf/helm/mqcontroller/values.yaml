@@ -1,57 +1,57 @@
-# All values with their defaults. values.schema.json refuses others.
+# All values with their defaults. values.schema.json rejects unknown values.
 
-# How many controllers: 3 go on when one is lost, 5 when two are. Of meaning for the first installation only; later changes need a
-# command as well: docs/containers.md.
+# The number of controllers. Three tolerate one failure, and five tolerate two. After the first installation, a change also needs
+# mqctl commands: see docs/containers.md.
 replicas: 3
 
-# Ids of the controllers by the number of their pod: n0, n1 and so on, unless given here as {"1": n1b}. A controller that has lost its
-# volume needs a new one: docs/containers.md.
+# Controller ids by pod number, such as {"1": n1b}. The defaults are n0, n1 and so on. A controller that has lost its volume
+# needs a new id: see docs/containers.md.
 ids: {}
 
 image:
-  # No registry has the image: load it on the nodes, or push it to a registry of yours and name that here.
+  # The image is not published. Load it on the nodes, or push it to your own registry and name it here.
   repository: mqcontroller
   # Default: the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Names begin with the release's, unless these say otherwise.
+# Resource names begin with the release name, unless these values override it.
 nameOverride: ""
 fullnameOverride: ""
 
-# controllerDLegerGroup, the name of the cluster of controllers. It can't be changed later.
+# controllerDLegerGroup, the name of the controller cluster. It cannot be changed later.
 group: group1
 
-# Further keys of controller.conf (docs/configuration.md). Peers, store and ports are set by the chart.
+# Additional keys for controller.conf (docs/configuration.md). The chart sets the peers, the store and the ports.
 configuration:
   logFormat: json
 
-# Secrets whose entries are keys with MQCONTROLLER_ before them, for what must not be read in a ConfigMap, as
+# Secrets with keys that must not appear in a ConfigMap. Each entry is a key with the prefix MQCONTROLLER_, such as
 # MQCONTROLLER_INNERCLIENTAUTHENTICATIONCREDENTIALS and MQCONTROLLER_INITAUTHENTICATIONUSER (docs/security.md).
 environmentSecrets: []
 
 tls:
-  # A secret with tls.crt, tls.key and ca.crt, as cert-manager makes it; the certificate holds for all controllers,
-  # *.NAME-headless.NAMESPACE.svc. Empty: the port takes TLS with a certificate that nobody has signed.
+  # A secret with tls.crt, tls.key and ca.crt, as cert-manager creates it. The certificate must be valid for all controllers:
+  # *.NAME-headless.NAMESPACE.svc. Without a secret, the controllers use self-signed certificates.
   secret: ""
   # disabled, permissive (with and without TLS) or enforcing.
   mode: permissive
 
 persistence:
   size: 5Gi
-  # Default: the cluster's default class. Each change waits for the disk, so a local SSD is best.
+  # Default: the cluster's default class. Each decision waits for a disk sync, so a local SSD is best.
   storageClass: ""
 
-# Options for the JVM; without them it takes 256 MB of heap, enough for ten thousand groups.
+# JVM options. The default heap of 256 MB is enough for 10,000 groups.
 javaOptions: ""
 resources:
   requests: {cpu: 250m, memory: 512Mi}
   limits: {memory: 768Mi}
 
-# Whether two controllers may run on one node: preferred (only if there is no other), required (never), or none (no rule).
+# Keeps controllers on separate nodes: preferred (if there are enough nodes), required (always) or none.
 antiAffinity: preferred
-# Takes the place of that rule.
+# Replaces the antiAffinity rule.
 affinity: {}
 nodeSelector: {}
 tolerations: []
@@ -68,13 +68,13 @@ podSecurityContext:
   seccompProfile: {type: RuntimeDefault}
 
 serviceAccount:
-  # Controllers ask nothing of Kubernetes. Default: the namespace's default account, without its token.
+  # The controllers do not use the Kubernetes API. Default: the namespace's default account, without its token.
   name: ""
 
 disruptionBudget:
   enabled: true
 
-# For Prometheus' operator. The job is named mqcontroller, as the alarms and the Grafana board expect it.
+# For the Prometheus operator. The job is named mqcontroller, as the alerts and the Grafana dashboard expect.
 serviceMonitor:
   enabled: false
   interval: 15s

@@ -4,7 +4,7 @@ metadata:
   name: {{ include "mqcontroller.fullname" . }}
   labels: {{- include "mqcontroller.labels" . | nindent 4 }}
 data:
-  # The same for all: each controller finds itself among the peers by its host name.
+  # All controllers share this file. Each finds itself among the peers by its host name.
   controller.conf: |
     {{- $peers := list }}
     {{- range $i := until (int .Values.replicas) }}

@@ -1,4 +1,4 @@
-# One name for tools and the console. Brokers get all controllers one by one, as NOTES.txt says.
+# One name for tools and the console. Brokers list each controller, as NOTES.txt shows.
 apiVersion: v1
 kind: Service
 metadata:
@@ -18,7 +18,7 @@ metadata:
     mqcontroller/metrics: "true"
 spec:
   clusterIP: None
-  # The first start needs all of them, so they must find each other before they are ready.
+  # The first start needs all controllers, so they must find each other before they are ready.
   publishNotReadyAddresses: true
   selector: {{- include "mqcontroller.selectorLabels" . | nindent 4 }}
   ports:

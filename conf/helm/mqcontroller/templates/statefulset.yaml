@@ -17,7 +17,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       annotations:
-        # Another configuration restarts the controllers, one after the other.
+        # A configuration change restarts the controllers one at a time.
         checksum/configuration: {{ include (print $.Template.BasePath "/configmap.yaml") . | sha256sum }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
@@ -25,7 +25,7 @@ spec:
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
-      # Its variables would begin with MQCONTROLLER_, as keys do.
+      # Service variables would begin with MQCONTROLLER_ and be mistaken for configuration keys.
       enableServiceLinks: false
       {{- with .Values.serviceAccount.name }}
       serviceAccountName: {{ . }}
@@ -98,8 +98,8 @@ spec:
             timeoutSeconds: 2
           lifecycle:
             preStop:
-              # It hands leadership on and is not ready from then on; then there is time for the endpoints to forget this pod. Where
-              # nobody can take over it goes all the same. -c: with the address and the login of this controller.
+              # The drain transfers leadership and fails the readiness probe. The pause lets the endpoints drop this pod. The pod
+              # stops even if no other controller can take over. -c supplies this controller's address and credentials.
               exec:
                 command:
                   - /entrypoint

@@ -1,4 +1,4 @@
-# "helm test RELEASE": whether the controllers have a leader and are all there.
+# "helm test RELEASE" checks that all controllers are running and have a leader.
 apiVersion: v1
 kind: Pod
 metadata:

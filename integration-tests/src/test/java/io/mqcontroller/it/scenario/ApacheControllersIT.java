@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** "From RocketMQ's controllers" and "Back to them" of docs/upgrade.md, by the letter: unmodified brokers go on meanwhile. */
+/** "From RocketMQ's controllers" of docs/upgrade.md and its rollback, by the letter: unmodified brokers go on meanwhile. */
 @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
 class ApacheControllersIT extends UpgradeScenario {
     @ParameterizedTest

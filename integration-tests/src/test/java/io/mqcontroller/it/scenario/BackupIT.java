@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** "Backup and restore of a group" of docs/upgrade.md, by the letter. */
+/** "Back up a group" and "Restore a group" of docs/maintenance.md, by the letter. */
 @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
 class BackupIT extends UpgradeScenario {
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** "A master and its slave, in place" and "Back to a plain pair" of docs/upgrade.md, by the letter, under a producer and a consumer. */
+/** "From a master and its slave" of docs/upgrade.md and its rollback, by the letter, under a producer and a consumer. */
 @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
 class InPlaceUpgradeIT extends UpgradeScenario {
     private Traffic traffic;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** "An old cluster, without a stop" of docs/upgrade.md, by the letter: two masters and two slaves of 4.3.2, under a producer and a consumer. */
+/** "A whole cluster without downtime" of docs/upgrade.md, by the letter: two masters and two slaves of 4.3.2, under a producer and a consumer. */
 @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
 class OldClusterUpgradeIT extends UpgradeScenario {
     private static final String OLD = "4.3.2";

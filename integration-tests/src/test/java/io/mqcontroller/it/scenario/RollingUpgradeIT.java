@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** {@code docs/runbooks/rolling-upgrade.md}, command by command: three groups on two machines, under an ordinary producer. */
+/** "Upgrade the brokers" of docs/maintenance.md, command by command: three groups on two machines, under an ordinary producer. */
 @EnabledIfSystemProperty(named = "it.rollingUpgrade", matches = "true", disabledReason = "takes some minutes")
 class RollingUpgradeIT {
     private static final List<String> GROUPS = List.of(TestCluster.GROUP, "broker-b", "broker-c");
@@ -112,7 +112,7 @@ class RollingUpgradeIT {
 
     /** @param holdMs of preferred masters; 0: none is preferred */
     private void start(long holdMs) throws IOException {
-        runbook = Files.readString(Checkout.root().resolve("docs/runbooks/rolling-upgrade.md"));
+        runbook = Files.readString(Checkout.root().resolve("docs/maintenance.md"));
         cluster = TestCluster.of("rolling")
                 .brokers(1)
                 .agents(1)

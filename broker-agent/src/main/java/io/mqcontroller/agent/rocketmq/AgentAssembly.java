@@ -147,7 +147,7 @@ final class AgentAssembly {
                 new LogComparer.Host(
                         store,
                         replication::savedRanges,
-                        roles::following,
+                        roles::followingWithCommonHistory,
                         members::others,
                         this::client,
                         damageReports,

@@ -44,7 +44,7 @@ public final class LogComparer implements AutoCloseable {
      * The broker whose log is compared.
      *
      * @param saved exists once the store is loaded
-     * @param following the role of a slave; gives null for any other
+     * @param following the role of a slave whose log shares its master's history; gives null for any other
      * @param others addresses of the group's other brokers, as far as they can be found
      */
     public record Host(

@@ -140,6 +140,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return authentication.problem().or(preparation::problem);
     }
 
+    boolean isAlignedWith(String masterAddress) {
+        return preparation.isAlignedWith(masterAddress);
+    }
+
     /** Describes, for people, what was cut off this replica's log, and where it is kept; empty: nothing is kept. */
     public Optional<String> cutOff() {
         return preparation.cutOff();

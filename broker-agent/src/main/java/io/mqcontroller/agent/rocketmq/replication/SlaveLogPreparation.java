@@ -49,6 +49,9 @@ public final class SlaveLogPreparation {
     private final LogRanges log;
     private final SavedRanges saved;
     private volatile String problem = "";
+    /** The master whose history this log was last found to share; empty: none. */
+    private volatile String alignedWith = "";
+
     private String complaint = "";
     /** The last question got no answer at all. */
     private boolean unanswered;
@@ -74,6 +77,10 @@ public final class SlaveLogPreparation {
     /** Why this log can't be made to agree with the master's; empty when it can. */
     public Optional<String> problem() {
         return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
+    }
+
+    boolean isAlignedWith(String masterAddress) {
+        return alignedWith.equals(masterAddress);
     }
 
     /** Describes, for people, what was cut off this log, and where it is kept; empty: nothing is kept. */
@@ -104,6 +111,7 @@ public final class SlaveLogPreparation {
             }
             carryOut(plan.get());
             alignedBefore = true;
+            alignedWith = masterAddress;
             problem = "";
             complaint = "";
             return true;
@@ -141,7 +149,11 @@ public final class SlaveLogPreparation {
         Instant now = Instant.now();
         silentSince = silentSince.or(() -> Optional.of(now));
         boolean silentForLong = silentSince.get().plus(SILENCE).isBefore(now);
-        return silentForLong && (log.end() == 0 || !LogAlignment.isOld(starts(epochs.getAllEntries())));
+        boolean byEpochs = silentForLong && (log.end() == 0 || !LogAlignment.isOld(starts(epochs.getAllEntries())));
+        if (byEpochs) {
+            alignedWith = master;
+        }
+        return byEpochs;
     }
 
     private void plan(String masterAddress) {
@@ -222,6 +234,9 @@ public final class SlaveLogPreparation {
                         || cause instanceof UncheckedIOException
                 ? cause.getMessage()
                 : cause.toString();
+        if (cause instanceof ImpossibleException) {
+            alignedWith = "";
+        }
         // While no master answers there is no log to agree with, and this replica may be elected.
         unanswered = cause instanceof IOException && !(cause instanceof RefusedException);
         problem = unanswered ? "" : why;

@@ -74,6 +74,15 @@ public final class StoreRoleSwitch {
         return following;
     }
 
+    /**
+     * The role as slave, once the log is known to share its master's history; else null. Only then is a difference between the two
+     * logs corruption, which a repair may overwrite.
+     */
+    public SlaveRole followingWithCommonHistory() {
+        SlaveRole role = following;
+        return role != null && replication.isAlignedWith(role.masterAddress()) ? role : null;
+    }
+
     public void becomeMaster(MasterRole role) throws RocksDBException, IOException {
         replication.setLocalBrokerId(role.brokerId());
         replication.setSyncStateSet(role.syncStateSet());

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -44,6 +46,7 @@ class ForeignLogTest extends StoreScenario {
         assertTrue(awaitProblem().contains("has another history"), slave::toString);
         assertEquals(end, slave.ranges().end());
         assertFalse(Files.exists(folder.resolve("2/cut-off")));
+        assertNull(slave.roles().followingWithCommonHistory(), "the log comparison would overwrite it");
     }
 
     /** The master's files have expired, so no message can show whose log this is. */
@@ -107,6 +110,7 @@ class ForeignLogTest extends StoreScenario {
         slave.follow(master, 1);
 
         slave.awaitAllOf(master);
+        assertNotNull(slave.roles().followingWithCommonHistory());
     }
 
     private String awaitProblem() {

@@ -77,11 +77,7 @@ public final class ElectionRequests {
         if (requester.isEmpty()) {
             electByNeed(group, request);
         } else if (request.asked.designate()) {
-            carryOut(
-                    group,
-                    ElectMaster.ordered(
-                            group, viewOf(group), elections.policy(), requester.get(), request.asked.mayLose()),
-                    request);
+            electDesignated(group, requester.get(), request);
         } else if (!group.has(requester.get())) {
             refuse(
                     request,
@@ -89,6 +85,16 @@ public final class ElectionRequests {
                     "replica " + requester.get() + " of " + group.key() + " is not registered");
         } else {
             electForReplica(group, group.replicas().get(requester.get()), request);
+        }
+    }
+
+    /** A SyncStateSet that agents contradict does not prove that its members have every message. */
+    private void electDesignated(BrokerGroup group, BrokerId target, Request request) {
+        boolean mayLose = request.asked.mayLose();
+        if (!mayLose && elections.softState(group.key()).isDisputed(group)) {
+            refuseForNow(group, request);
+        } else {
+            carryOut(group, ElectMaster.ordered(group, viewOf(group), elections.policy(), target, mayLose), request);
         }
     }
 

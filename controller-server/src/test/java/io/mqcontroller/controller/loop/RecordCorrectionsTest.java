@@ -84,6 +84,15 @@ class RecordCorrectionsTest {
     }
 
     @Test
+    void anOperatorCannotElectFromASetThatAgentsContradict() {
+        reality(1, 1, 1);
+        all.get(0).freeze();
+        agents.pass(3_000);
+        assertTrue(h.designate("g", 2).message().contains("agents contradict the record"));
+        assertMaster(1, 0);
+    }
+
+    @Test
     void olderStateOfALaggingAgentCorrectsNothing() {
         all.get(1).known = new KnownState(Optional.of(new BrokerId(1)), 1, new SyncStateSet(ids(1), 1), false);
         agents.pass(60_000);

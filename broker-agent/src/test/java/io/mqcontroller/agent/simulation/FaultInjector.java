@@ -304,7 +304,7 @@ final class FaultInjector {
     }
 
     /** An operator designates this broker as master. */
-    private void designate(SimBroker broker) {
+    void designate(SimBroker broker) {
         simulation.controllers().stream()
                 .filter(SimController::isReadyLeader)
                 .filter(leader -> !ended && broker.brokerId() > 0)

@@ -26,6 +26,10 @@ final class LeaseRace {
         ONE_PEER_STAYS,
         /** The master reaches only a leader that has been replaced without knowing it. */
         DEPOSED_LEADER,
+        /** The leader dies as the master is partitioned, and an operator asks the next leader for another master. */
+        LEADER_DIES,
+        /** The master hangs until its companion has reported it, and continues before its lease has run out. */
+        MASTER_HANGS,
         /** Two successors follow each other. The second is outside the old master's set, so it has promised nothing. */
         TWO_SUCCESSORS
     }
@@ -51,6 +55,8 @@ final class LeaseRace {
                 case RESTART_DURING_A_PROMISE -> isolateMaster(true);
                 case ONE_PEER_STAYS -> divideSlaves();
                 case DEPOSED_LEADER -> deposeLeader();
+                case LEADER_DIES -> killLeader();
+                case MASTER_HANGS -> hangMaster();
                 case TWO_SUCCESSORS -> replaceTwice();
             }
         });
@@ -75,10 +81,7 @@ final class LeaseRace {
     }
 
     private void deposeLeader() {
-        SimController leader = simulation.controllers().stream()
-                .filter(SimController::isReadyLeader)
-                .findFirst()
-                .orElseThrow();
+        SimController leader = leader();
         List<SimController> followers = simulation.controllers().stream()
                 .filter(other -> other != leader)
                 .toList();
@@ -86,6 +89,21 @@ final class LeaseRace {
         partition(leader, followers);
         partition(leader, slaves);
         partition(master, followers);
+    }
+
+    private void killLeader() {
+        leader().crash();
+        partition(master, simulation.controllers());
+        partition(master, slaves);
+        for (long afterUs = 0; afterUs < 2_000_000; afterUs += 200_000) {
+            later(afterUs, () -> simulation.faults().designate(slaves.get(0)));
+        }
+    }
+
+    private void hangMaster() {
+        partition(master, slaves);
+        master.pause();
+        later(chance.between(900_000, 1_400_000), master::resume);
     }
 
     private void replaceTwice() {
@@ -98,6 +116,13 @@ final class LeaseRace {
         for (long afterUs = 0; afterUs < 4_000_000; afterUs += 50_000) {
             later(aloneUs + afterUs, () -> simulation.faults().switchOver(second, 300, 1_000));
         }
+    }
+
+    private SimController leader() {
+        return simulation.controllers().stream()
+                .filter(SimController::isReadyLeader)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void partition(SimProcess one, List<? extends SimProcess> others) {

@@ -46,7 +46,7 @@ enum Mutant implements Mutation {
             return true;
         }
     },
-    PERMIT_NOT_CHECKED_AT_THE_SOCKET(Scenario.CORNERED) {
+    PERMIT_NOT_CHECKED_AT_THE_SOCKET(Scenario.of(LeaseRace.Kind.MASTER_HANGS)) {
         @Override
         public boolean answersLate() {
             return true;
@@ -214,7 +214,7 @@ enum Mutant implements Mutation {
             return true;
         }
     },
-    STANDS_STILL_WITH_ITS_PERMIT(Scenario.CORNERED) {
+    STANDS_STILL_WITH_ITS_PERMIT(Scenario.of(LeaseRace.Kind.MASTER_HANGS)) {
         @Override
         public boolean companionGuesses() {
             return true;
@@ -242,7 +242,7 @@ enum Mutant implements Mutation {
             return leaseMs > 0 ? LeaseSettings.DEFAULT.leaseMs() : 0;
         }
     },
-    NEW_LEADER_DOES_NOT_WAIT(Scenario.CORNERED) {
+    NEW_LEADER_DOES_NOT_WAIT(Scenario.of(LeaseRace.Kind.LEADER_DIES)) {
         @Override
         public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             if (events.stream().anyMatch(ControllerEvent.Leading.class::isInstance)) {
@@ -250,7 +250,7 @@ enum Mutant implements Mutation {
             }
         }
     },
-    NEW_LEADER_TAKES_EVERY_RULE_FOR_THE_STRONGER(Scenario.CORNERED) {
+    NEW_LEADER_TAKES_EVERY_RULE_FOR_THE_STRONGER(Scenario.of(LeaseRace.Kind.LEADER_DIES)) {
         @Override
         public void afterTurn(ControllerCore core, List<ControllerEvent> events) {
             if (events.stream().anyMatch(ControllerEvent.Leading.class::isInstance)) {

@@ -13,7 +13,7 @@ public record CertificateRole(UserRole role, String name) {
         Objects.requireNonNull(role, "role");
         if (!name.matches("(\\*\\.)?[^*\\s]+")) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" must be a whole name, or *. and a domain, such as *.brokers.example");
+                    "\"" + name + "\" must be a full name, or *. and a domain, such as *.brokers.example");
         }
     }
 

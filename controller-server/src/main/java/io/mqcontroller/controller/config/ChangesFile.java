@@ -45,7 +45,7 @@ record ChangesFile(Path path) {
     /** Replaces all changes, durably and all at once. Blocks for a sync. */
     void write(Map<String, String> changes) throws IOException {
         StringBuilder text =
-                new StringBuilder("# Written by the daemon; wins over the configuration file and the environment.\n");
+                new StringBuilder("# Written by the daemon; overrides the configuration file and the environment.\n");
         new TreeMap<>(changes)
                 .forEach((name, value) ->
                         text.append(name).append('=').append(value).append('\n'));

@@ -25,10 +25,14 @@ public final class ConfigImport {
                 .ifPresent(setting -> values.put(setting.name(), text)));
         boolean ofJRaft = "jRaft".equalsIgnoreCase(given.values().get("controllerType"));
         if (ofJRaft || !values.containsKey(Settings.PEERS.name())) {
-            values.putAll(JRaftMembers.translate(given.values())
-                    .orElseThrow(() -> new InvalidConfigException(List.of(file
-                            + ": names no members: neither controllerDLegerPeers, nor jRaftInitConf with as many addresses in"
-                            + " jRaftControllerRPCAddr and one of its own in jRaftServerId"))));
+            values.putAll(
+                    JRaftMembers.translate(given.values())
+                            .orElseThrow(
+                                    () -> new InvalidConfigException(
+                                            List.of(
+                                                    file
+                                                            + ": names no members; it needs controllerDLegerPeers, or jRaftInitConf with the same"
+                                                            + " number of addresses in jRaftControllerRPCAddr and this member's address in jRaftServerId"))));
         }
         return values;
     }
@@ -47,16 +51,16 @@ public final class ConfigImport {
                     ? "kept"
                     : "renamed: " + setting.get().name();
         } else if (name.startsWith("jRaft")) {
-            return "taken into controllerDLegerPeers and controllerDLegerSelfId";
+            return "converted to controllerDLegerPeers and controllerDLegerSelfId";
         }
-        return RocketMqKeys.contains(name) ? "without meaning here" : "unknown";
+        return RocketMqKeys.contains(name) ? "not used by this controller" : "unknown";
     }
 
     private static ConfigFile read(Path file) throws InvalidConfigException {
         try {
             return ConfigFile.read(file);
         } catch (IOException | IllegalArgumentException e) {
-            throw new InvalidConfigException(List.of(file + ": can't be read: " + e.getMessage()));
+            throw new InvalidConfigException(List.of(file + ": cannot be read: " + e.getMessage()));
         }
     }
 }

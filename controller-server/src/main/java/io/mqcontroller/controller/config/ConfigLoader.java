@@ -111,7 +111,7 @@ public final class ConfigLoader {
             given = ConfigFile.read(file);
         } catch (IOException e) {
             mistakes.add(
-                    file + ": can't be read (" + e.getClass().getSimpleName() + "): give a properties file with -c");
+                    file + ": cannot be read (" + e.getClass().getSimpleName() + "): give a properties file with -c");
             return false;
         } catch (IllegalArgumentException e) {
             mistakes.add(file + ": " + e.getMessage());
@@ -131,13 +131,13 @@ public final class ConfigLoader {
         });
         if (!values.containsKey(Settings.PEERS.name())
                 && JRaftMembers.translate(given.values()).isPresent()) {
-            mistakes.add(file + ": names the members by keys of jRaft; mqctl config import " + file
-                    + " prints the same configuration for this controller");
+            mistakes.add(file + ": uses jRaft keys to name the members; mqctl config import " + file
+                    + " prints the equivalent configuration for this controller");
             return false;
         }
         if (!ofRocketMq.isEmpty()) {
             notices.add("event=config_keys_without_meaning keys=\"" + String.join(",", ofRocketMq)
-                    + "\" cause=\"settings of RocketMQ's programs, for which this controller has no use\"");
+                    + "\" cause=\"these are RocketMQ settings that this controller does not use\"");
         }
         return true;
     }
@@ -162,7 +162,7 @@ public final class ConfigLoader {
                         meant -> mistakes.add(file + ": " + shown + " is not a key; did you mean " + meant + "?"),
                         () -> notices.add(
                                 "event=config_key_unknown key=\"" + shown + "\" cause=\"neither this controller"
-                                        + " nor RocketMQ has such a key; it sets nothing\""));
+                                        + " nor RocketMQ has such a key; it is ignored\""));
     }
 
     private void readEnvironment(Map<String, String> environment, String home) {
@@ -191,9 +191,9 @@ public final class ConfigLoader {
                     .ifPresentOrElse(
                             setting -> take(setting, name, text, "", changes.origin()),
                             () -> mistakes.add(
-                                    changes.path() + ": " + name + " is not a key that changes at run time")));
+                                    changes.path() + ": " + name + " is not a key that can be changed at run time")));
         } catch (IOException e) {
-            mistakes.add(changes.path() + ": can't be read: " + e.getMessage());
+            mistakes.add(changes.path() + ": cannot be read: " + e.getMessage());
         }
     }
 
@@ -219,7 +219,7 @@ public final class ConfigLoader {
         }
         try {
             if (!setting.secret() && VARIABLE.matcher(text).find()) {
-                throw new IllegalArgumentException("has a variable that is not known here; write its value out");
+                throw new IllegalArgumentException("contains an unknown variable; replace the variable with its value");
             }
             setting.type().parse(text);
             values.put(setting.name(), new Value(text, origin));
@@ -274,7 +274,7 @@ public final class ConfigLoader {
                     .filter(ms -> ms * 3 > electionTimeoutMs)
                     .ifPresent(ms -> mistakes.add(
                             "raftHeartbeatIntervalMs=" + ms + ": must be at most a third of raftElectionTimeoutMs="
-                                    + electionTimeoutMs + ", so that two lost messages start no election"));
+                                    + electionTimeoutMs + ", so that two lost heartbeats do not start an election"));
         }
         for (String name : allParse(Settings.BLACK_LIST) ? read.get(Settings.BLACK_LIST) : List.<String>of()) {
             if (Settings.named(name).isEmpty() && !RocketMqKeys.contains(name)) {
@@ -307,11 +307,11 @@ public final class ConfigLoader {
         boolean anyRemote = members.values().stream().anyMatch(address -> !address.isLoopback());
         advertised.forEach((id, address) -> {
             if (address.isWildcard()) {
-                mistakes.add(
-                        key + ": " + id + "-" + address + " can't be dialled; give the address of that machine, and"
-                                + " bindAddress=" + address.host() + " to listen on all");
+                mistakes.add(key + ": " + id + "-" + address
+                        + " is a wildcard address, which cannot be connected to; use the machine's own address,"
+                        + " and set bindAddress=" + address.host() + " to listen on all interfaces");
             } else if (address.isLoopback() && anyRemote) {
-                mistakes.add(key + ": " + id + "-" + address + " is out of reach for brokers on other machines, and"
+                mistakes.add(key + ": " + id + "-" + address + " is unreachable for brokers on other machines, but"
                         + " controllerDLegerPeers has members on other machines: " + members.values());
             }
         });
@@ -321,8 +321,8 @@ public final class ConfigLoader {
         String host = members.get(self).host();
         members.forEach((id, address) -> {
             if (address.host().equals(host) && address.port() == httpPort) {
-                mistakes.add("httpListenPort=" + httpPort + ": is the port for peers and brokers of " + id
-                        + " in controllerDLegerPeers too; give another one");
+                mistakes.add("httpListenPort=" + httpPort + ": is already the port of " + id
+                        + " in controllerDLegerPeers; choose another port");
             }
         });
     }
@@ -345,7 +345,7 @@ public final class ConfigLoader {
     }
 
     private static String followsFrom(Setting<?> setting) {
-        return "follows from " + setting.name();
+        return "derived from " + setting.name();
     }
 
     private static ControllerConfig toConfig(EffectiveValues values) {

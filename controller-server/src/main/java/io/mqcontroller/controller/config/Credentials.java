@@ -28,12 +28,12 @@ public record Credentials(String name, String secret) {
         String name = members.getOrDefault(nameMember, "");
         String secret = members.getOrDefault(secretMember, "");
         if (name.isBlank() || secret.isBlank()) {
-            throw new IllegalArgumentException(
-                    "must be {\"" + nameMember + "\":\"…\",\"" + secretMember + "\":\"…\"}, both with a text");
+            throw new IllegalArgumentException("must be {\"" + nameMember + "\":\"…\",\"" + secretMember
+                    + "\":\"…\"}, with both values non-empty");
         }
         if (Secrets.isSample(secret)) {
             throw new IllegalArgumentException(
-                    "has the secret of RocketMQ's sample files, which everybody knows; choose a long random one");
+                    "has the secret of RocketMQ's sample files, which is public; choose a long random secret");
         }
         return new Credentials(name, secret);
     }

@@ -145,7 +145,7 @@ public final class LiveConfig implements ConfigurationAccess {
             return refused(
                     Refused.Reason.UNKNOWN_KEY,
                     RocketMqKeys.contains(name)
-                            ? name + " has nothing to set in this controller"
+                            ? name + " is not used by this controller"
                             : name + " is not a key; did you mean " + Settings.nearest(name) + "?");
         }
         Setting<?> setting = known.get();
@@ -156,7 +156,7 @@ public final class LiveConfig implements ConfigurationAccess {
                 || values.find(Settings.BLACK_LIST).orElse(List.of()).contains(setting.name())) {
             return refused(
                     Refused.Reason.NOT_CHANGEABLE,
-                    setting.name() + " can't be changed at run time; " + changeableNames() + " can");
+                    setting.name() + " cannot be changed at run time; changeable keys: " + changeableNames());
         }
         try {
             setting.type().parse(text);
@@ -174,7 +174,8 @@ public final class LiveConfig implements ConfigurationAccess {
             all.putAll(accepted);
             file.write(all);
         } catch (IOException e) {
-            return refused(Refused.Reason.NOT_STORED, file.path() + " could not be written, nothing was changed: " + e);
+            return refused(
+                    Refused.Reason.NOT_STORED, file.path() + " could not be written, so nothing was changed: " + e);
         }
         EffectiveValues changed = values;
         SortedMap<String, Changed.Values> told = new TreeMap<>();
@@ -201,7 +202,7 @@ public final class LiveConfig implements ConfigurationAccess {
                 names.add(setting.name());
             }
         }
-        return names.isEmpty() ? "no key" : String.join(", ", names);
+        return names.isEmpty() ? "none" : String.join(", ", names);
     }
 
     private static Optional<Refused> refused(Refused.Reason reason, String message) {

@@ -14,75 +14,80 @@ final class SecuritySettings {
             "tls.config.file",
             ValueType.path("a file"),
             "/etc/rocketmq/tls.properties",
-            "File that may hold all keys that begin with tls., as for RocketMQ's programs. Read if it is there; changes of it count"
-                    + " within seconds.");
+            "Optional file with the tls.* keys, as in RocketMQ. Changes take effect within seconds.");
     static final Setting<TlsSettings.Mode> TLS_MODE = Setting.fixed(
             "tls.server.mode",
             ValueType.oneOf(TlsSettings.Mode.class),
             "permissive",
-            "Whether the port takes TLS (permissive: both), or takes nothing else (enforcing).");
+            "permissive: the port accepts TLS and plaintext. enforcing: it accepts only TLS.");
     static final Setting<Path> CERTIFICATE = Setting.fixed(
             "tls.server.certPath",
             ValueType.path("a file"),
             "",
-            "PEM file with the certificate of this controller and those between it and its issuer. Default: one that nobody has"
-                    + " signed is made at the first connection with TLS, and kept in controllerStorePath/tls.");
+            "PEM file with this controller's certificate chain. Default: a self-signed certificate, created on"
+                    + " first use in controllerStorePath/tls.");
     static final Setting<Path> KEY = Setting.fixed(
-            "tls.server.keyPath", ValueType.path("a file"), "", "PEM file with the key of that certificate.");
-    static final Setting<String> KEY_PASSWORD =
-            Setting.secret("tls.server.keyPassword", ValueType.any(), "Password of that key, if it has one.");
+            "tls.server.keyPath",
+            ValueType.path("a file"),
+            "",
+            "PEM file with the private key of the server certificate.");
+    static final Setting<String> KEY_PASSWORD = Setting.secret(
+            "tls.server.keyPassword", ValueType.any(), "Password of the server key, if it is encrypted.");
     static final Setting<Path> TRUSTED = Setting.fixed(
             "tls.server.trustCertPath",
             ValueType.path("a file"),
             "",
-            "PEM file with the issuers of certificates that brokers, tools and other controllers may present.");
+            "PEM file with the CAs that are trusted for certificates of brokers, tools and other controllers.");
     static final Setting<TlsSettings.ClientCertificate> CLIENT_CERTIFICATE = Setting.fixed(
             "tls.server.need.client.auth",
             ValueType.oneOf(TlsSettings.ClientCertificate.class),
             "",
-            "Whether a certificate is asked of who connects. Default: optional with tls.server.trustCertPath, else none.");
+            "Whether to request a client certificate. Default: optional if tls.server.trustCertPath is set,"
+                    + " otherwise none.");
     static final Setting<Boolean> VERIFY_CLIENTS = Setting.fixed(
             "tls.server.authClient",
             ValueType.flag(),
             "false",
-            "Whether a certificate of another issuer ends the connection. Otherwise it is nobody's.");
+            "Whether a certificate from an untrusted CA closes the connection. Otherwise the client is treated"
+                    + " as unauthenticated.");
     static final Setting<Boolean> DIAL_WITH_TLS = Setting.fixed(
             "tls.enable",
             ValueType.flag(),
             "false",
-            "Whether other controllers are dialled with TLS. Brokers are dialled as they dial this controller.");
+            "Whether to connect to other controllers with TLS. Connections to a broker use TLS if the broker's"
+                    + " own connection does.");
     static final Setting<Path> OWN_CERTIFICATE = Setting.fixed(
             "tls.client.certPath",
             ValueType.path("a file"),
             "",
-            "Certificate that this controller presents where it dials. Default: that of tls.server.certPath.");
+            "Certificate for outgoing connections. Default: tls.server.certPath.");
     static final Setting<Path> OWN_KEY =
-            Setting.fixed("tls.client.keyPath", ValueType.path("a file"), "", "Key of that certificate.");
-    static final Setting<String> OWN_KEY_PASSWORD =
-            Setting.secret("tls.client.keyPassword", ValueType.any(), "Password of that key, if it has one.");
+            Setting.fixed("tls.client.keyPath", ValueType.path("a file"), "", "Private key of the client certificate.");
+    static final Setting<String> OWN_KEY_PASSWORD = Setting.secret(
+            "tls.client.keyPassword", ValueType.any(), "Password of the client key, if it is encrypted.");
     static final Setting<Path> TRUSTED_CONTROLLERS = Setting.fixed(
             "tls.client.trustCertPath",
             ValueType.path("a file"),
             "",
-            "Issuers of the other controllers' certificates. Default: those of tls.server.trustCertPath.");
+            "CAs that are trusted for other controllers' certificates. Default: tls.server.trustCertPath.");
     static final Setting<Boolean> VERIFY_CONTROLLERS = Setting.fixed(
             "tls.client.authServer",
             ValueType.flag(),
             "",
-            "Whether another controller must have a certificate of these issuers. Default: true if issuers are given.");
+            "Whether to verify other controllers' certificates. Default: true if CAs are configured.");
     static final Setting<List<String>> PROTOCOLS =
-            Setting.fixed("tls.protocols", ValueType.words(), "TLSv1.2,TLSv1.3", "Versions of TLS that are spoken.");
+            Setting.fixed("tls.protocols", ValueType.words(), "TLSv1.2,TLSv1.3", "Enabled TLS versions.");
     static final Setting<List<String>> CIPHERS = Setting.fixed(
             "tls.ciphers",
             ValueType.words(),
             "",
-            "Cipher suites by their Java names. Default: those of the Java runtime.");
+            "Enabled cipher suites, by their Java names. Default: those of the Java runtime.");
     static final Setting<Boolean> TEST_MODE = Setting.fixed(
             "tls.test.mode.enable",
             ValueType.flag(),
             "",
-            "In RocketMQ true, its default, makes the files above count for nothing. Here they count, and true beside them is"
-                    + " refused.");
+            "RocketMQ ignores the certificate files if this is true, its default. The controller always uses"
+                    + " them, and rejects true together with them.");
 
     static final Setting<AccessSettings.Demand> AUTHENTICATION = Setting.fixed(
             "authenticationEnabled",
@@ -93,29 +98,27 @@ final class SecuritySettings {
     static final Setting<Credentials> BROKERS = Setting.secret(
             "innerClientAuthenticationCredentials",
             ValueType.credentials("accessKey", "secretKey"),
-            "The line of broker.conf: who signs with it is a broker, controllers prove by it to one another that they belong"
-                    + " together, and roles are told to brokers with it.");
+            "The same credentials as in broker.conf. They authenticate brokers to controllers, and controllers"
+                    + " to each other and to brokers.");
     static final Setting<Credentials> OPERATOR = Setting.secret(
             "initAuthenticationUser",
             ValueType.credentials("username", "password"),
-            "An operator. The same name and password go into tools.yml of mqadmin, as accessKey and secretKey.");
+            "An operator account. Use the same name and password as accessKey and secretKey in"
+                    + " mqadmin's tools.yml.");
     static final Setting<SortedSet<Integer>> WHITELIST = Setting.fixed(
-            "authenticationWhitelist",
-            ValueType.requestCodes(),
-            "",
-            "Codes of RocketMQ's requests that need no right.");
+            "authenticationWhitelist", ValueType.requestCodes(), "", "RocketMQ request codes that need no permission.");
     static final Setting<Path> USERS = Setting.fixed(
             "authenticationUserFile",
             ValueType.path("a file"),
             "",
-            "More users, each in a line: name, role (operator, reader or broker) and secret, parted by blanks. Only its owner may"
-                    + " read it. Changes count within seconds.");
+            "File with more users, one per line: name, role (operator, reader or broker) and secret. Only its"
+                    + " owner may read it. Changes take effect within seconds.");
     static final Setting<List<CertificateRole>> CERTIFICATE_ROLES = Setting.fixed(
             "certificateRoles",
             ValueType.certificateRoles(),
             "",
-            "Which certificates have which role, as operator=alice,bob;reader=prometheus.example;broker=*.brokers.example: whole"
-                    + " names, or * for their first part. Those of mqctl cert name their role themselves.");
+            "Roles by certificate name, as in operator=alice,bob;broker=*.brokers.example. Certificates from"
+                    + " mqctl cert carry their own role.");
 
     /** Those that may stand in {@code tls.config.file} and among the Java options as well. */
     static final List<Setting<?>> TLS = List.of(

@@ -63,7 +63,7 @@ public record TlsSettings(
                 values, SecuritySettings.OWN_CERTIFICATE, SecuritySettings.OWN_KEY, SecuritySettings.OWN_KEY_PASSWORD);
         if (accepted.isPresent() && values.find(SecuritySettings.TEST_MODE).orElse(false)) {
             throw new IllegalArgumentException("tls.test.mode.enable=true makes RocketMQ ignore "
-                    + accepted.get().certificate() + ": set it to false, or leave tls.server.certPath out");
+                    + accepted.get().certificate() + ": set it to false, or remove tls.server.certPath");
         }
         Optional<Path> trusted = values.find(SecuritySettings.TRUSTED);
         Optional<Path> controllers =
@@ -89,7 +89,7 @@ public record TlsSettings(
         Optional<Path> chain = values.find(certificate);
         Optional<Path> secret = values.find(key);
         if (chain.isPresent() != secret.isPresent()) {
-            throw new IllegalArgumentException(certificate.name() + " and " + key.name() + " go together: "
+            throw new IllegalArgumentException(certificate.name() + " and " + key.name() + " must be set together: "
                     + (chain.isPresent() ? key : certificate).name() + " is missing");
         }
         return chain.map(file -> new Identity(file, secret.orElseThrow(), values.find(password)));

@@ -52,7 +52,7 @@ public final class TlsSource {
         try {
             read = ConfigFile.read(file);
         } catch (IOException | IllegalArgumentException e) {
-            throw new InvalidConfigException(List.of(file + " (tls.config.file): can't be read: " + e.getMessage()));
+            throw new InvalidConfigException(List.of(file + " (tls.config.file): cannot be read: " + e.getMessage()));
         }
         List<String> mistakes = new ArrayList<>();
         EffectiveValues values = given;
@@ -83,6 +83,6 @@ public final class TlsSource {
 
     static String contradiction(Setting<?> setting, Value one, Value other) {
         return setting.name() + " is " + setting.shown(one.text()) + " in " + one.origin() + ", and "
-                + setting.shown(other.text()) + " in " + other.origin() + ": write it in one place";
+                + setting.shown(other.text()) + " in " + other.origin() + ": set it in only one place";
     }
 }

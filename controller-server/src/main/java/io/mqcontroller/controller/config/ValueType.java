@@ -175,11 +175,12 @@ interface ValueType<T> {
             }
             if (peers.put(id, address) != null) {
                 throw new IllegalArgumentException(
-                        "id " + id + " is given twice; each member needs its own, which ends at its first dash");
+                        "id " + id + " is given twice; each member needs its own id, which is the part before"
+                                + " the first dash");
             }
         }
         if (peers.isEmpty()) {
-            throw new IllegalArgumentException("names no member; one looks like n0-10.0.0.1:9877");
+            throw new IllegalArgumentException("names no member; expected id-host:port, such as n0-10.0.0.1:9877");
         }
         if (peers.size() > 9) {
             throw new IllegalArgumentException(

@@ -93,7 +93,7 @@ public final class AlterSyncStateSet {
         if (!learners.isEmpty()) {
             return Decision.refused(
                     Refusal.BAD_SYNC_STATE_SET,
-                    "learners of " + group.key() + " only copy data and are never in the SyncStateSet: "
+                    "learners of " + group.key() + " only replicate data and cannot join the SyncStateSet: "
                             + SyncStateSet.describe(learners));
         }
         SortedSet<BrokerId> silent = new TreeSet<>(joining);

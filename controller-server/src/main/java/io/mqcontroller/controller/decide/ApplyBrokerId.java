@@ -27,7 +27,7 @@ public final class ApplyBrokerId {
                     : Decision.refused(
                             Refusal.BROKER_ID_TAKEN,
                             "id " + id + " of " + key + " belongs to "
-                                    + holder.get().address() + "; ask for the next free id and apply for that one");
+                                    + holder.get().address() + "; request the next free id and apply for it");
         }
         long nextBrokerId = group.map(BrokerGroup::nextBrokerId)
                 .orElseGet(() -> state.tombstone(key).nextBrokerId());
@@ -35,7 +35,7 @@ public final class ApplyBrokerId {
             return Decision.refused(
                     Refusal.BROKER_ID_TAKEN,
                     "id " + id + " of " + key + " is beyond the next free one, " + nextBrokerId
-                            + "; ask for the next free id and apply for that one");
+                            + "; request the next free id and apply for it");
         }
         List<MetadataRecord> records = new ArrayList<>(2);
         if (group.isEmpty()) {

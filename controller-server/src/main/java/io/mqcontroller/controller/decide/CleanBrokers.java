@@ -36,12 +36,12 @@ public final class CleanBrokers {
         }
         if (!cleanLiving && group.master().isPresent()) {
             return refused(group.key() + " has a recorded master, "
-                    + group.master().get() + "; name the replicas to remove, or include living ones");
+                    + group.master().get() + "; name the replicas to remove, or include live replicas");
         }
         SortedSet<BrokerId> living = living(group.replicas().keySet(), live);
         if (!cleanLiving && !living.isEmpty()) {
             return refused("alive in " + group.key() + ": " + SyncStateSet.describe(living)
-                    + "; stop them first, or include living ones");
+                    + "; stop them first, or include live replicas");
         }
         return Decision.of(List.of(removed(group)), group.key());
     }
@@ -60,7 +60,7 @@ public final class CleanBrokers {
         SortedSet<BrokerId> living = living(ids, live);
         if (!cleanLiving && !living.isEmpty()) {
             return refused("alive in " + group.key() + ": " + SyncStateSet.describe(living)
-                    + "; stop them first, or include living ones");
+                    + "; stop them first, or include live replicas");
         }
         if (ids.containsAll(group.replicas().keySet())) {
             return Decision.of(List.of(removed(group)), group.key());

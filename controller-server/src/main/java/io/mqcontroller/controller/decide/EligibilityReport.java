@@ -28,8 +28,8 @@ public final class EligibilityReport {
         if (!group.everElected()) {
             return Explanation.of(
                     Why.NEVER_ELECTED,
-                    start + "it has never had a master, and of its replicas none "
-                            + (anyAlive(group.replicas().keySet(), live) ? "can be it (" : "is alive (")
+                    start + "it has never had a master, and none of its replicas "
+                            + (anyAlive(group.replicas().keySet(), live) ? "is eligible (" : "is alive (")
                             + lives(group.replicas().keySet(), live) + ")");
         }
         if (group.syncStateSet().members().isEmpty()) {
@@ -44,7 +44,7 @@ public final class EligibilityReport {
             return explainLoss(group, live, candidates);
         }
         boolean alive = anyAlive(members, live);
-        String state = alive ? " has nobody who can be master (" : " is dead (";
+        String state = alive ? " has no eligible member (" : " is dead (";
         String set = SyncStateSet.describe(members);
         return Explanation.of(
                 alive ? Why.SET_UNFIT : Why.SET_DEAD,
@@ -60,7 +60,7 @@ public final class EligibilityReport {
                 "the election of " + group.key() + " waits " + candidates.waitLeftMs() + " ms more for " + awaited
                         + " ("
                         + lives(candidates.awaited(), live)
-                        + "), because the members that are back may have lost messages"
+                        + "), because the restarted members may have lost messages"
                         + " that they had not flushed; then the longest log wins; to decide now: mqctl group elect "
                         + group.key() + " --to ID",
                 "awaited",
@@ -81,8 +81,8 @@ public final class EligibilityReport {
                                 .collect(Collectors.joining("; "))
                         + (awaited.isEmpty()
                                 ? "; restart it on its complete store"
-                                : "; start a member that has everything (" + lives(awaited, live) + ")")
-                        + ", or give the missing messages up: mqctl group elect " + group.key()
+                                : "; start a member that has all acknowledged messages (" + lives(awaited, live) + ")")
+                        + ", or accept the loss of the missing messages: mqctl group elect " + group.key()
                         + " --to ID --may-lose --yes",
                 "lost",
                 SyncStateSet.describe(lost),
@@ -114,7 +114,7 @@ public final class EligibilityReport {
         if (!group.has(target)) {
             return Explanation.of(
                     Why.NOT_REGISTERED,
-                    "it is not registered; registered are "
+                    "it is not registered; the registered replicas are "
                             + SyncStateSet.describe(group.replicas().keySet()));
         }
         ReplicaReport report = live.of(target);
@@ -136,7 +136,7 @@ public final class EligibilityReport {
             return Explanation.of(Why.NEVER_HEARD, "it has restarted, and has not reported its log yet");
         }
         if (report.fitness() == Fitness.UNFIT && member) {
-            return Explanation.of(Why.UNFIT, life(report) + ", and others can be master");
+            return Explanation.of(Why.UNFIT, life(report) + ", and other replicas are eligible");
         }
         String set = group.syncStateSet().describeMembers();
         return Explanation.of(
@@ -209,11 +209,13 @@ public final class EligibilityReport {
         if (report.alive()) {
             return switch (report.fitness()) {
                 case FIT -> report.silentMs() < 0 ? "alive, but without a heartbeat so far" : "alive";
-                case UNFIT -> "alive, but it says that it is unfit to be master";
+                case UNFIT -> "alive, but it reports that it is unfit to be master";
                 case RESIGNED -> "alive, but it has resigned";
-                case LEARNER -> "alive, but it only copies data as a learner";
+                case LEARNER -> "alive, but it is a learner and only replicates data";
             };
         }
-        return report.silentMs() < 0 ? "never heard of" : "no heartbeat for " + report.silentMs() / 1000 + " s";
+        return report.silentMs() < 0
+                ? "no heartbeat received yet"
+                : "no heartbeat for " + report.silentMs() / 1000 + " s";
     }
 }

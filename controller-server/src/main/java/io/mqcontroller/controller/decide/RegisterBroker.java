@@ -48,7 +48,7 @@ public final class RegisterBroker {
         if (id.value() > MAX_ADOPTED_ID) {
             return Decision.refused(
                     Refusal.BAD_REQUEST,
-                    "replica " + id + " of " + key + " is not known, and ids above " + MAX_ADOPTED_ID
+                    "replica " + id + " of " + key + " is unknown, and ids above " + MAX_ADOPTED_ID
                             + " are not adopted; remove the broker's identity file to let it apply for an id");
         }
         List<MetadataRecord> records = new ArrayList<>(2);

@@ -53,7 +53,7 @@ public final class MembersWatch {
     private static List<String> changes(Configuration before, Configuration now) {
         List<String> changes = new ArrayList<>();
         added(before.learners(), now.learners()).forEach(id -> changes.add(id + " joined as a learner"));
-        added(before.voters(), now.voters()).forEach(id -> changes.add(id + " votes"));
+        added(before.voters(), now.voters()).forEach(id -> changes.add(id + " became a voter"));
         added(before.removed(), now.removed()).forEach(id -> changes.add(id + " was removed"));
         return changes;
     }

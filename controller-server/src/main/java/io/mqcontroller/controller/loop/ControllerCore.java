@@ -218,7 +218,9 @@ public final class ControllerCore {
      */
     public void turn(long monotonicMs, List<ControllerEvent> events) {
         if (clock.advanceTo(monotonicMs)) {
-            LOG.warn("event=loop_stalled effect=\"brokers get the time back\" now_ms={}", monotonicMs);
+            LOG.warn(
+                    "event=loop_stalled effect=\"the stall does not count toward heartbeat" + " timeouts\" now_ms={}",
+                    monotonicMs);
         }
         for (ControllerEvent event : events) {
             guarded("event", () -> on(event));
@@ -326,7 +328,8 @@ public final class ControllerCore {
                 requests.hearOnly(heartbeat);
             }
             answer.accept(new Reply.Refused<>(
-                    Refusal.OVERLOADED, "too much is waiting to be replicated; nothing was changed, ask again"));
+                    Refusal.OVERLOADED,
+                    "too many changes are waiting to be replicated; nothing was changed; try again"));
         } else {
             try {
                 ask.serveBy(requests);

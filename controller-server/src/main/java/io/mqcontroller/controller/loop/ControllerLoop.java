@@ -209,7 +209,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
             }
         } catch (RuntimeException | Error e) {
             stopping = true;
-            faults.onFatal("the controller loop cannot go on", e);
+            faults.onFatal("the controller loop cannot continue", e);
         }
     }
 

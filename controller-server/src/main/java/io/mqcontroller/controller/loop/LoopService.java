@@ -130,7 +130,8 @@ public final class LoopService implements ControllerService {
         CompletableFuture<Reply<T>> answer = new CompletableFuture<>();
         if (!queue.offer(new ControllerEvent.Ask<>(useCase, request, answer::complete), "request")) {
             answer.complete(new Reply.Refused<>(
-                    Refusal.OVERLOADED, "too many requests wait for the controller; nothing was changed, ask again"));
+                    Refusal.OVERLOADED,
+                    "too many requests are waiting for the controller; nothing was changed; try again"));
         }
         return answer;
     }

@@ -61,7 +61,7 @@ final class OverviewInParts {
 
     private void ask(ControllerEvent event) {
         if (!loop.test(event)) {
-            done.completeExceptionally(new IllegalStateException("too much waits for the controller loop"));
+            done.completeExceptionally(new IllegalStateException("too many tasks are waiting for the controller loop"));
         }
     }
 }

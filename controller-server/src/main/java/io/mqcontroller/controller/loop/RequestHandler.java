@@ -270,9 +270,9 @@ final class RequestHandler {
         } else {
             switchOvers.refuse(
                     answer,
-                    "NEEDS_AGENT: the master of " + group.key() + " has no agent that could hand over; what it has"
-                            + " acknowledged and replica " + request.to()
-                            + " does not have would be lost, so that has to be allowed");
+                    "NEEDS_AGENT: the master of " + group.key()
+                            + " has no agent, so a switchover would lose the acknowledged messages that replica "
+                            + request.to() + " lacks; the request must allow that loss");
         }
     }
 
@@ -330,7 +330,7 @@ final class RequestHandler {
                     "syncStateData",
                     answer,
                     Refusal.BAD_REQUEST,
-                    request.brokerNames().size() + " groups asked for at once; at most " + Limits.MAX_NAMES);
+                    request.brokerNames().size() + " groups in one request; at most " + Limits.MAX_NAMES);
             return;
         }
         List<RoleView> views = new ArrayList<>();
@@ -407,7 +407,7 @@ final class RequestHandler {
     }
 
     private static String ambiguous(String brokerName, List<BrokerGroup> candidates) {
-        return brokerName + " is a group of several clusters: "
+        return brokerName + " exists in several clusters: "
                 + candidates.stream().map(group -> group.key().toString()).collect(Collectors.joining(", "))
                 + "; name the cluster";
     }
@@ -439,7 +439,7 @@ final class RequestHandler {
         observer.onRefused(useCase, Refusal.BAD_REQUEST);
         answer.accept(new Reply.Refused<>(
                 Refusal.BAD_REQUEST,
-                field + " must have 1 to " + Limits.MAX_TEXT_LENGTH + " characters, not all blank; it has "
+                field + " must have 1 to " + Limits.MAX_TEXT_LENGTH + " characters, not only whitespace; it has "
                         + text.length()));
         return true;
     }

@@ -106,8 +106,7 @@ public final class Drains implements LeaderTask {
             observer.onRefused("drain", Refusal.UNKNOWN_REPLICA);
             log.confirm(
                     answer,
-                    new Reply.Refused<>(
-                            Refusal.UNKNOWN_REPLICA, "no replica that is registered is " + request.describe()));
+                    new Reply.Refused<>(Refusal.UNKNOWN_REPLICA, "no registered replica is " + request.describe()));
         } else if (records.isEmpty()) {
             log.confirm(answer, new Reply.Done<>(new Drained(meant, false)));
         } else {
@@ -185,7 +184,8 @@ public final class Drains implements LeaderTask {
 
     private String hindranceOf(BrokerGroup group) {
         if (!switchOvers.canHandOver(group)) {
-            return "NEEDS_AGENT: the master has no agent that could hand over; switch over by hand, with what may be lost";
+            return "NEEDS_AGENT: the master has no agent, so a switchover may lose messages; switch over"
+                    + " manually with --may-lose";
         }
         List<String> reasons = new ArrayList<>();
         for (BrokerId id : group.replicas().keySet()) {

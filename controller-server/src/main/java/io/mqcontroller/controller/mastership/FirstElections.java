@@ -117,7 +117,9 @@ final class FirstElections {
                         + holder.getValue().maxOffset())
                 .collect(Collectors.joining(", "));
         return start
-                + (holders.size() == 1 ? "a second replica with data from before" : "others with newer data")
+                + (holders.size() == 1
+                        ? "a second replica with data from before controller mode"
+                        : "other replicas with newer data")
                 + (known.isEmpty() ? "" : " (" + known + ")") + "; to decide now: mqctl group elect " + group.key()
                 + " --to ID";
     }

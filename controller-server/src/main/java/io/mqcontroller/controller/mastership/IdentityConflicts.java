@@ -87,7 +87,7 @@ public final class IdentityConflicts implements LeaderTask {
                         : new Reply.Refused<>(
                                 Refusal.OVERLOADED,
                                 "replica " + key.id() + " of " + key.group() + " may still run at " + ownerOf(key)
-                                        + "; ask again"));
+                                        + "; try again"));
     }
 
     /** Why this heartbeat does not count. An agent registers before its first one, so its address must be the recorded one. */

@@ -102,7 +102,8 @@ public final class LogContradictions {
             return Explanation.of(
                     Why.OTHER_MESSAGES,
                     "it has messages from before controller mode that the master does not have, from offset "
-                            + partedAt.getAsLong() + " of its log on; save those that are needed, then " + START_AFRESH,
+                            + partedAt.getAsLong() + " of its commit log; save the messages that you need, then "
+                            + START_AFRESH,
                     "offset",
                     partedAt.getAsLong());
         }
@@ -115,21 +116,23 @@ public final class LogContradictions {
             case EMPTY ->
                 Explanation.of(
                         Why.LOG_EMPTY,
-                        "its log is empty, and the master's has " + bytes + " bytes; it joins when it has copied them",
+                        "its log is empty, and the master's has " + bytes
+                                + " bytes; it joins when it has replicated them",
                         "bytes",
                         bytes);
             case FAR_BEHIND ->
                 Explanation.of(
                         Why.LOG_BEHIND,
-                        "it lacks the last " + bytes + " bytes of the master's log; it joins when it has copied them",
+                        "it lacks the last " + bytes
+                                + " bytes of the master's log; it joins when it has replicated them",
                         "bytes",
                         bytes);
             case AHEAD ->
                 Explanation.of(
                         Why.LOG_LONGER,
                         "its log is " + bytes
-                                + " bytes longer than the master's, so it has messages that the master does not have; if RocketMQ does not"
-                                + " cut them off within a minute, " + START_AFRESH,
+                                + " bytes longer than the master's, so it has messages that the master does not have; if"
+                                + " RocketMQ does not truncate them within a minute, " + START_AFRESH,
                         "bytes",
                         bytes);
         };
@@ -156,7 +159,7 @@ public final class LogContradictions {
         return Explanation.of(
                 Why.LOG_NOT_COPIED,
                 "its log from before controller mode lacks the last " + bytes
-                        + " bytes, which RocketMQ can't copy to it; if it does not join within a minute, "
+                        + " bytes, which RocketMQ cannot replicate to it; if it does not join within a minute, "
                         + START_AFRESH,
                 "bytes",
                 bytes);

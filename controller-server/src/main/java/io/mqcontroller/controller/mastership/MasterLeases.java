@@ -123,8 +123,8 @@ public final class MasterLeases implements LeaderTask {
                 && (ids.isEmpty() || ids.contains(group.master().get()));
         long leftMs = leases.heldUntilMs(group.key()) - nowMs;
         return takesMaster && leases.heldUntilMs(group.key()) > nowMs
-                ? Optional.of("the master " + group.master().get() + " of " + group.key() + " may take writes for "
-                        + leftMs + " ms more by its lease; ask again then")
+                ? Optional.of("the master " + group.master().get() + " of " + group.key()
+                        + " may accept writes until its lease expires in " + leftMs + " ms; try again then")
                 : Optional.empty();
     }
 

@@ -106,7 +106,7 @@ public final class SwitchOvers implements LeaderTask {
         List<UnderWay> all = List.copyOf(underWay.values());
         underWay.clear();
         all.forEach(one -> one.answer.accept(
-                new Reply.Indeterminate<>("this controller does not lead any more; the switch-over to replica "
+                new Reply.Indeterminate<>("this controller is no longer the leader; the switchover to replica "
                         + one.order.to() + " may still happen")));
         List<Promoting> elected = List.copyOf(promoting.values());
         promoting.clear();
@@ -145,9 +145,9 @@ public final class SwitchOvers implements LeaderTask {
             UnderWay one = underWay.remove(group);
             log.confirm(
                     one.answer,
-                    new Reply.Indeterminate<>("the master of " + group + " did not say within "
-                            + (clock.nowMs() - one.askedMs) + " ms what came of the switch-over to replica "
-                            + one.order.to() + "; look at the group"));
+                    new Reply.Indeterminate<>("the master of " + group + " did not report within "
+                            + (clock.nowMs() - one.askedMs) + " ms the outcome of the switchover to replica "
+                            + one.order.to() + "; check the group"));
         }
         for (GroupKey group : List.copyOf(promoting.keySet())) {
             Promoting waiting = promoting.get(group);
@@ -166,7 +166,7 @@ public final class SwitchOvers implements LeaderTask {
         BrokerId to = request.to();
         LivenessView live = liveness.view(group.key(), clock.nowMs());
         if (group.master().isEmpty()) {
-            return Optional.of("NO_MASTER: " + group.key() + " has none that could hand over");
+            return Optional.of("NO_MASTER: " + group.key() + " has no master to switch over from");
         }
         if (underWay.containsKey(group.key())) {
             return Optional.of(underWay(group, underWay.get(group.key()).order.to()));
@@ -194,7 +194,7 @@ public final class SwitchOvers implements LeaderTask {
     }
 
     private static String underWay(BrokerGroup group, BrokerId to) {
-        return "UNDER_WAY: a switch-over of " + group.key() + " to replica " + to + " has not ended yet";
+        return "UNDER_WAY: a switchover of " + group.key() + " to replica " + to + " is still in progress";
     }
 
     /** Whether the master has an agent that can hand over. */
@@ -219,8 +219,7 @@ public final class SwitchOvers implements LeaderTask {
         OptionalLong lagBytes = lagBytes(group, request.to());
         if (lagBytes.isEmpty()) {
             return Optional.of("NOT_CONNECTED: replica " + request.to() + " of " + group.key()
-                    + " does not copy from the master "
-                    + group.master().orElseThrow() + " now");
+                    + " is not replicating from the master " + group.master().orElseThrow());
         }
         return lagBytes.getAsLong() > request.maxLagBytes()
                 ? Optional.of("TOO_FAR_BEHIND: replica " + request.to() + " of " + group.key() + " lacks "

@@ -31,8 +31,9 @@ import java.util.function.Consumer;
  */
 public final class DecisionLog {
     private static final String DISK_FULL =
-            "the controllers' disks are full; nothing was changed, ask again when there is room";
-    private static final String NOT_TAKEN = "too much is waiting to be replicated; nothing was changed, ask again";
+            "the controllers' disks are full; nothing was changed; free disk space and try again";
+    private static final String NOT_TAKEN =
+            "too many changes are waiting to be replicated; nothing was changed; try again";
 
     private final Consensus consensus;
     private final ControllerObserver observer;

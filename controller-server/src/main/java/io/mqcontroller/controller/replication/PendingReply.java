@@ -27,7 +27,8 @@ record PendingReply<T>(Consumer<Reply<T>> answer, Reply<T> reply, boolean change
     /** Tells the client that leadership was lost while the reply waited. */
     void leadershipLost(Optional<NodeId> leader) {
         if (changes) {
-            answer.accept(new Reply.Indeterminate<>("leadership was lost while the change was on its way; ask again"));
+            answer.accept(new Reply.Indeterminate<>(
+                    "leadership was lost before the change was committed, so its outcome is" + " unknown; try again"));
         } else {
             notLeader(leader);
         }

@@ -113,8 +113,9 @@ public final class GroupInspection {
                 ? Explanation.NONE
                 : Explanation.of(
                         Why.LEASE_RUNS,
-                        "the master " + group.master().orElseThrow() + " of " + group.key() + " may take writes for "
-                                + leaseMs + " ms more by its lease; then somebody else is elected",
+                        "the master " + group.master().orElseThrow() + " of " + group.key()
+                                + " may accept writes until its lease expires in " + leaseMs
+                                + " ms; then another replica is elected",
                         "master",
                         group.master().orElseThrow(),
                         "ms",

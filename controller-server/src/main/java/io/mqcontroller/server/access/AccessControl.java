@@ -110,7 +110,7 @@ public final class AccessControl {
     public void memberWithoutProof(String id, Channel channel) {
         Caller caller = Caller.unknown(false, RemoteAddress.of(channel));
         String member = "controller " + ClientText.cut(id, FailedAuthentications.MAX_NAME_CHARS);
-        String lack = "neither a certificate nor the secret of the controllers";
+        String lack = "neither a certificate nor the controllers' secret";
         observer.onLackingRight(Right.MEMBER, enforcement.isEnabled());
         refusals.add(member + " at " + caller, "to speak as a controller", lack, clockMs.getAsLong());
         if (enforcement.isEnabled()) {
@@ -203,7 +203,7 @@ public final class AccessControl {
             return caller.as(user.get().role(), name, by);
         }
         Caller failed =
-                caller.because("not the secret of " + ClientText.cut(name, FailedAuthentications.MAX_NAME_CHARS));
+                caller.because("wrong secret for " + ClientText.cut(name, FailedAuthentications.MAX_NAME_CHARS));
         // An unknown name stays out of the log: it may be a password in the wrong field.
         failures.add(protocol, failed, name, user.isPresent() ? failed.name() : "unknown user", clockMs.getAsLong());
         return failed;
@@ -261,8 +261,8 @@ public final class AccessControl {
                     .orElse(caller.name().isEmpty() ? "neither a certificate nor a signature" : caller.name()));
         }
         return needed == Right.OPERATE && caller.proof() == Proof.SIGNATURE && !caller.encrypted()
-                ? Optional.of(
-                        "a signature counts for this only with TLS (-Dtls.enable=true), since it could be repeated")
+                ? Optional.of("a signature is accepted for this request only over TLS (-Dtls.enable=true), because it"
+                        + " could be replayed")
                 : Optional.empty();
     }
 }

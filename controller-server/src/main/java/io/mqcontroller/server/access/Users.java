@@ -67,7 +67,7 @@ public record Users(Map<String, User> byName) {
                 ? Optional.empty()
                 : Optional.of(
                         "authenticationUserFile: these users are rejected, because they have the secret of RocketMQ's sample"
-                                + " files, which everybody knows: " + String.join(", ", names));
+                                + " files, which is public: " + String.join(", ", names));
     }
 
     /** These users, with the objects of {@code before} for those that are unchanged: a session lasts as long as its user's object. */
@@ -93,11 +93,11 @@ public record Users(Map<String, User> byName) {
 
     private static void readFile(Path file, Map<String, User> users) throws IOException {
         if (!Files.exists(file)) {
-            throw new IOException("authenticationUserFile: " + file + " is not there");
+            throw new IOException("authenticationUserFile: " + file + " does not exist");
         }
         if (Files.getPosixFilePermissions(file).stream().anyMatch(OF_OTHERS::contains)) {
             throw new IOException(
-                    "authenticationUserFile: others than its owner may read " + file + ": chmod 600 " + file);
+                    "authenticationUserFile: users other than the owner can read " + file + ": chmod 600 " + file);
         }
         int number = 0;
         for (String line : linesOf(file)) {
@@ -109,7 +109,7 @@ public record Users(Map<String, User> byName) {
             Optional<UserRole> role = words.length == 3 ? roleOf(words[1]) : Optional.empty();
             if (role.isEmpty()) {
                 throw new IOException("authenticationUserFile: line " + number + " of " + file
-                        + " must be a name, operator, reader or broker, and a secret");
+                        + " must contain a name, a role (operator, reader or broker) and a secret");
             }
             users.put(words[0], new User(role.get(), words[2]));
         }

@@ -218,7 +218,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
             answer = maker.get();
         } catch (RuntimeException e) {
             LOG.error("event=answer_failed kind={}", frame.getKindCase(), e);
-            answer = Replies.failed(StatusCode.UNKNOWN_OUTCOME, "the answer could not be made: " + e);
+            answer = Replies.failed(StatusCode.UNKNOWN_OUTCOME, "cannot build the response: " + e);
         }
         ServerFrame written = addressed(frame, answer);
         if (written.getSerializedSize() > FrameDecoder.MAX_PAYLOAD_BYTES) {

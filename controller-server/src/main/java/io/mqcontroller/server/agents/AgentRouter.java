@@ -261,11 +261,10 @@ final class AgentRouter {
             case OPERATOR -> answer(answer, frame, operators.serve(frame.getOperator(), requests));
             // It has been checked before, and tells who asks for all that follows.
             case PROOF -> answer.accept(Replies::ok);
-            case HELLO -> throw new BadRequestException("hello has been said on this connection");
+            case HELLO -> throw new BadRequestException("this connection has already sent its hello");
             case KIND_NOT_SET ->
                 answer.accept(() -> Replies.failed(
-                        StatusCode.UNSUPPORTED,
-                        "this version does not know what is asked for; upgrade the controllers"));
+                        StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         }
     }
 

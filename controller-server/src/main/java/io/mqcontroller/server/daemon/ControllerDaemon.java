@@ -347,8 +347,8 @@ final class ControllerDaemon implements AutoCloseable {
                 new TreeSet<>(recovered.configuration().members().keySet());
         if (!inForce.isEmpty() && !inForce.equals(config.members().keySet())) {
             LOG.warn(
-                    "event=members_differ in_file=\"{}\" in_force=\"{}\" cause=\"controllerDLegerPeers is of meaning"
-                            + " for the first start only; since then the replicated log says who the members are\"",
+                    "event=members_differ in_file=\"{}\" in_force=\"{}\" cause=\"controllerDLegerPeers"
+                            + " applies only to the first start; after that the Raft log defines the members\"",
                     config.members().keySet(),
                     recovered.configuration());
         }

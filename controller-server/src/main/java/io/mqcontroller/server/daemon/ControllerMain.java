@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
         description = "Runs one controller for RocketMQ broker groups in the foreground, until SIGTERM.",
         footer = {
             "",
-            "Each key can also be given by the environment: MQCONTROLLER_ and the key, in letters of any case.",
-            "Exit codes: 0 stopped as asked, 1 could not start or go on, 2 wrong usage or configuration."
+            "Each key can also be set by an environment variable: MQCONTROLLER_ followed by the key, in any letter case.",
+            "Exit codes: 0 stopped gracefully, 1 failed to start or to continue, 2 invalid usage or configuration."
         })
 public final class ControllerMain implements Callable<Integer> {
     private static final int OK = 0;
@@ -44,18 +44,18 @@ public final class ControllerMain implements Callable<Integer> {
     @Option(
             names = {"-c", "--config", "--configFile"},
             paramLabel = "FILE",
-            description = "Configuration: a properties file, as for RocketMQ's controller.")
+            description = "Configuration file, in the properties format of RocketMQ's controller.")
     private Path file;
 
     @Option(
             names = {"-p", "--print-config", "--printConfigItem"},
-            description = "Print the effective configuration, with where each value came from, and exit.")
+            description = "Print the effective configuration with the source of each value, and exit.")
     private boolean printConfig;
 
     @Option(
             names = {"-n", "--namesrvAddr"},
             paramLabel = "ADDR",
-            description = "Accepted and ignored, as by RocketMQ's controller: a controller uses no name server.")
+            description = "Ignored, as in RocketMQ's controller: a controller uses no name server.")
     @SuppressWarnings("unused") // picocli's
     private String nameServers;
 
@@ -67,7 +67,7 @@ public final class ControllerMain implements Callable<Integer> {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "Print this and exit.")
+            description = "Print this help and exit.")
     @SuppressWarnings("unused") // picocli's
     private boolean help;
 
@@ -121,7 +121,7 @@ public final class ControllerMain implements Callable<Integer> {
         Console terminal = System.console();
         char[] password = terminal == null ? firstLine() : terminal.readPassword("Password: ");
         if (password == null || password.length < LEAST_PASSWORD_CHARS) {
-            System.err.println("mqcontroller: a password has " + LEAST_PASSWORD_CHARS + " characters or more");
+            System.err.println("mqcontroller: the password must have at least " + LEAST_PASSWORD_CHARS + " characters");
             return WRONG_CONFIGURATION;
         }
         System.out.println(PasswordHash.of(password));
@@ -138,7 +138,7 @@ public final class ControllerMain implements Callable<Integer> {
         try {
             daemon = ControllerDaemon.start(loaded, Version.current(), ControllerMain::die);
         } catch (IOException | LogDamagedException e) {
-            System.err.println("mqcontroller: can't start: " + e.getMessage());
+            System.err.println("mqcontroller: cannot start: " + e.getMessage());
             return FAILED;
         }
         CountDownLatch never = new CountDownLatch(1);
@@ -173,7 +173,7 @@ public final class ControllerMain implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return;
         }
-        die("some part did not stop within " + STOP_TIMEOUT_MS + " ms", null);
+        die("a component did not stop within " + STOP_TIMEOUT_MS + " ms", null);
     }
 
     /**
@@ -181,7 +181,7 @@ public final class ControllerMain implements Callable<Integer> {
      * hand-over be tried. The other controllers elect a leader when they miss this one.
      */
     private static void die(String what, Throwable cause) {
-        System.err.println("mqcontroller: can't go on: " + what + (cause == null ? "" : ": " + cause));
+        System.err.println("mqcontroller: cannot continue: " + what + (cause == null ? "" : ": " + cause));
         Runtime.getRuntime().halt(FAILED);
     }
 }

@@ -80,7 +80,7 @@ final class Diagnostics {
                     .map(file -> file.toFile().length() + " " + store.relativize(file) + "\n")
                     .collect(Collectors.joining());
         } catch (IOException e) {
-            return "the store can't be listed: " + e + "\n";
+            return "the store cannot be listed: " + e + "\n";
         }
     }
 }

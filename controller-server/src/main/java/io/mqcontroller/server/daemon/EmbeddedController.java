@@ -41,7 +41,7 @@ public final class EmbeddedController {
      * service manager starts both again.
      */
     private static void die(String what, Throwable cause) {
-        System.err.println("mqnamesrv: the controller can't go on: " + what + (cause == null ? "" : ": " + cause));
+        System.err.println("mqnamesrv: the controller cannot continue: " + what + (cause == null ? "" : ": " + cause));
         Runtime.getRuntime().halt(1);
     }
 }

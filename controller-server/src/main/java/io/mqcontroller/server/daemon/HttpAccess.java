@@ -54,17 +54,17 @@ final class HttpAccess implements HttpGuard {
         if (!isOwnName(request.header("Host"))) {
             return Optional.of(Answer.text(
                     421,
-                    "this controller is not known by that name; use one of controllerDLegerPeers, or its address\n"));
+                    "unknown host name; use this controller's name from controllerDLegerPeers, or its IP address\n"));
         }
         boolean admitted = Right.READ.isHeldBy(request.caller().role())
                 || console.filter(pages -> pages.admits(request)).isPresent();
         return admitted
                 ? Optional.empty()
-                : Optional.of(Answer.text(401, "sign in first, or show the certificate of a reader\n"));
+                : Optional.of(Answer.text(401, "sign in first, or present a certificate with the reader role\n"));
     }
 
     private static Answer toHttps(Request request) {
-        Answer moved = Answer.text(308, "only with https\n");
+        Answer moved = Answer.text(308, "https is required\n");
         String host = request.header("Host").replaceAll("[^A-Za-z0-9.:\\[\\]-]", "");
         return new Answer(
                 308, moved.contentType(), moved.body(), Map.of("Location", "https://" + host + request.path()));

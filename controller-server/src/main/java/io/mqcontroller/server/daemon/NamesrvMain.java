@@ -46,7 +46,7 @@ public final class NamesrvMain {
     public static void main(String[] args) throws Exception {
         Optional<String> file = configurationFile(args);
         if (file.isPresent() && !Files.isReadable(Path.of(file.get()))) {
-            System.err.println("mqnamesrv: " + file.get() + " can't be read: give a properties file with -c");
+            System.err.println("mqnamesrv: " + file.get() + " cannot be read: give a properties file with -c");
             System.exit(WRONG_CONFIGURATION);
         }
         try {
@@ -67,7 +67,7 @@ public final class NamesrvMain {
             AutoCloseable running = inside(loader, controller);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(running), "stop-controller"));
         } catch (Exception e) {
-            System.err.println("mqnamesrv: the controller can't start: " + e.getMessage());
+            System.err.println("mqnamesrv: the controller cannot start: " + e.getMessage());
             System.exit(FAILED);
         }
     }
@@ -124,8 +124,8 @@ public final class NamesrvMain {
         if (value.isEmpty() || value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")) {
             return Boolean.parseBoolean(value);
         }
-        throw new IllegalArgumentException(
-                SWITCH + " is \"" + value + "\"; write true for a controller in the name server's process, or false");
+        throw new IllegalArgumentException(SWITCH + " is \"" + value
+                + "\"; expected true (run a controller in the name server's process) or false");
     }
 
     static ClassLoader controllerLoader(String path) throws MalformedURLException {
@@ -198,7 +198,7 @@ public final class NamesrvMain {
         try {
             controller.close();
         } catch (Exception e) {
-            System.err.println("mqnamesrv: the controller did not stop in order: " + e);
+            System.err.println("mqnamesrv: the controller did not stop gracefully: " + e);
         }
     }
 }

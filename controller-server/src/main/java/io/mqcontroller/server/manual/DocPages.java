@@ -60,13 +60,14 @@ public final class DocPages {
         try {
             return CompletableFuture.supplyAsync(() -> page(request), worker);
         } catch (RejectedExecutionException busy) {
-            return CompletableFuture.completedFuture(Answer.text(503, "too many requests wait already\n"));
+            return CompletableFuture.completedFuture(
+                    Answer.text(503, "too many requests are pending; try again later\n"));
         }
     }
 
     private static Answer page(HttpCall.Request request) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return Answer.text(405, "only GET and HEAD\n");
+            return Answer.text(405, "only GET and HEAD are allowed\n");
         }
         String folder = request.path().startsWith(RUNBOOKS) ? RUNBOOKS : DOCS;
         String name = request.path().substring(folder.length());
@@ -86,7 +87,7 @@ public final class DocPages {
     }
 
     private static Answer missing() {
-        return Answer.text(404, "no such page; /runbooks/ has those on alarms\n");
+        return Answer.text(404, "page not found; /runbooks/ lists the runbooks\n");
     }
 
     private static boolean wantsChinese(HttpCall.Request request) {

@@ -23,7 +23,7 @@ public interface ControllerMembership {
         return older.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "controllers " + older + " run a version that does not know of drains; upgrade them first");
+                        "controllers " + older + " run a version that does not support drains; upgrade them first");
     }
 
     RaftStatus status();

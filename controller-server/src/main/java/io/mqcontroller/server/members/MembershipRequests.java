@@ -61,8 +61,8 @@ public final class MembershipRequests {
                         + request.getReplace().getLearner();
             case TRANSFER ->
                 request.getTransfer().getNodeId().isEmpty()
-                        ? "hand leadership on"
-                        : "hand leadership to " + request.getTransfer().getNodeId();
+                        ? "transfer leadership"
+                        : "transfer leadership to " + request.getTransfer().getNodeId();
             case CHANGE_NOT_SET -> "";
         };
     }
@@ -109,7 +109,9 @@ public final class MembershipRequests {
                 .transferLeadership(wanted)
                 .thenApply(done -> done
                         ? members()
-                        : Replies.failed(StatusCode.CHANGE_REFUSED, "NOT_TRANSFERRED: nobody fit took over in time"));
+                        : Replies.failed(
+                                StatusCode.CHANGE_REFUSED,
+                                "NOT_TRANSFERRED: no eligible controller took over in time"));
     }
 
     private ServerFrame.Builder answerTo(MembershipResult result) {
@@ -124,26 +126,26 @@ public final class MembershipRequests {
         } else if (result instanceof MembershipResult.Unknown) {
             return Replies.failed(
                     StatusCode.UNKNOWN_OUTCOME,
-                    "leadership was lost before the change was committed; look at the members");
+                    "leadership was lost before the change was committed; check the members with mqctl node list");
         }
         throw new AssertionError("unhandled " + result);
     }
 
     private static String meaningOf(MembershipRejection reason) {
         return switch (reason) {
-            case NOT_LEADER -> "this controller does not lead";
+            case NOT_LEADER -> "this controller is not the leader";
             case NOT_READY -> "the leader is new; try again in a moment";
-            case TRANSFERRING -> "leadership is being handed on; ask the next leader";
-            case CHANGE_UNDER_WAY -> "another change is not done yet; one at a time";
-            case NOT_CAUGHT_UP -> "the learner lacks a part of the log, or is silent; wait until its lag is small";
-            case ALREADY_MEMBER -> "it is a member already";
-            case ALREADY_VOTER -> "it votes already";
-            case ID_WAS_USED -> "this id belonged to a member that was removed; take one that was never used";
+            case TRANSFERRING -> "leadership is being transferred; try again with the next leader";
+            case CHANGE_UNDER_WAY -> "another membership change is in progress; wait until it has finished";
+            case NOT_CAUGHT_UP -> "the learner is lagging or not responding; wait until its lag is small";
+            case ALREADY_MEMBER -> "the controller is already a member";
+            case ALREADY_VOTER -> "the controller is already a voter";
+            case ID_WAS_USED -> "this id belonged to a member that was removed; choose an id that was never used";
             case UNKNOWN_MEMBER -> "no member has this id";
-            case NOT_A_VOTER -> "it is a learner; only a voter can be replaced";
-            case LAST_VOTER -> "without it nobody could decide anything any more";
+            case NOT_A_VOTER -> "the controller is a learner; only a voter can be replaced";
+            case LAST_VOTER -> "the last voter cannot be removed; add another voter first";
             case MAJORITY_AT_RISK ->
-                "of those who would vote then too few answer with a sound store; bring them back first";
+                "too few of the resulting voters are responding with a healthy store; restore them first";
         };
     }
 

@@ -36,7 +36,7 @@ public final class SnapshotRequests {
 
     public CompletionStage<ServerFrame.Builder> serve(SnapshotRequest request) throws BadRequestException {
         if (request.getOffset() < 0) {
-            throw new BadRequestException("nothing has so many bytes");
+            throw new BadRequestException("offset must not be negative");
         }
         return request.getCapture() == 0
                 ? capture()

@@ -36,7 +36,7 @@ public final class Replies {
     }
 
     public static ServerFrame.Builder notLeader() {
-        return failed(StatusCode.NOT_LEADER, "this controller does not lead; nothing was changed");
+        return failed(StatusCode.NOT_LEADER, "this controller is not the leader; nothing was changed");
     }
 
     public static ServerFrame.Builder failed(StatusCode code, String message) {

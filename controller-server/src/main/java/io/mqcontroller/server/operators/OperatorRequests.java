@@ -125,8 +125,7 @@ public final class OperatorRequests {
                                         .setCommitNothing(CommitNothingReply.getDefaultInstance()))));
             case KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
-                        StatusCode.UNSUPPORTED,
-                        "this version does not know what is asked for; upgrade the controllers"));
+                        StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };
     }
 
@@ -187,7 +186,7 @@ public final class OperatorRequests {
         String now = inspector
                 .logLevel(logger)
                 .orElseThrow(() -> new BadRequestException(
-                        "unknown logger " + logger + "; use for instance io.mqcontroller.controller"));
+                        "unknown logger " + logger + "; use a package name such as io.mqcontroller.controller"));
         return LogLevelReply.newBuilder().setLogger(logger).setLevel(now).build();
     }
 

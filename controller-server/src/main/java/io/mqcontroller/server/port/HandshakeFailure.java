@@ -12,17 +12,17 @@ final class HandshakeFailure {
         Throwable root = rootOf(failure);
         String message = String.valueOf(root.getMessage());
         if (root instanceof CertificateExpiredException) {
-            return "its certificate has expired, " + message + ": give it a new one";
+            return "its certificate has expired, " + message + "; renew the certificate";
         }
         if (root instanceof CertificateNotYetValidException) {
-            return "its certificate is not valid yet, " + message + ": is a clock wrong?";
+            return "its certificate is not valid yet, " + message + "; check the clocks";
         }
         if (isOfUnknownIssuer(root)) {
-            return "its certificate is of no issuer in tls.server.trustCertPath";
+            return "its certificate is not signed by a CA in tls.server.trustCertPath";
         }
         // Newer runtimes put the name of the alert first.
         if (message.contains("Empty client certificate chain")) {
-            return "it shows no certificate, and tls.server.need.client.auth is require: give it one with"
+            return "it presents no certificate, and tls.server.need.client.auth is require: give it one with"
                     + " tls.client.certPath";
         }
         return message;

@@ -81,7 +81,7 @@ final class PortUnification extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         if (waiting) {
             if (in.readableBytes() > MAX_BYTES_BEFORE_AN_ANSWER) {
-                turnAway(ctx, Turned.TLS_FAILED, "it sends on before its handshake is answered");
+                turnAway(ctx, Turned.TLS_FAILED, "the client sent more data before the handshake response");
             }
             return;
         }
@@ -94,7 +94,7 @@ final class PortUnification extends ByteToMessageDecoder {
             turnAway(
                     ctx,
                     Turned.PLAIN,
-                    "it speaks without TLS, and tls.server.mode is enforcing: start brokers and tools with"
+                    "the client does not use TLS, but tls.server.mode is enforcing: start brokers and tools with"
                             + " -Dtls.enable=true");
             return;
         }
@@ -116,8 +116,7 @@ final class PortUnification extends ByteToMessageDecoder {
                         "an agent with frames of version " + in.getUnsignedByte(in.readerIndex() + 3));
             case TLS -> decrypt(ctx);
             case HTTP -> refuseHttp(ctx);
-            case UNKNOWN ->
-                turnAway(ctx, Turned.UNKNOWN_PROTOCOL, "its first bytes belong to nothing that is spoken here");
+            case UNKNOWN -> turnAway(ctx, Turned.UNKNOWN_PROTOCOL, "the client uses an unknown protocol");
         }
     }
 
@@ -151,7 +150,7 @@ final class PortUnification extends ByteToMessageDecoder {
             turnAway(
                     ctx,
                     Turned.TOO_MANY_CONNECTIONS,
-                    "there are " + settings.maxConnections() + " connections already");
+                    "the limit of " + settings.maxConnections() + " connections (maxConnections) is reached");
         } else {
             handOver(ctx, protocol, to);
         }
@@ -167,7 +166,7 @@ final class PortUnification extends ByteToMessageDecoder {
     /** Skips a PROXY header. The protocol is detected anew behind it; a second header is refused. */
     private void readProxyHeader(ChannelHandlerContext ctx) {
         if (behind.proxyHeader() || behind.tls()) {
-            turnAway(ctx, Turned.BAD_PROXY_HEADER, "a PROXY header where none can be");
+            turnAway(ctx, Turned.BAD_PROXY_HEADER, "unexpected PROXY header");
             return;
         }
         decided = true;
@@ -186,7 +185,7 @@ final class PortUnification extends ByteToMessageDecoder {
                     Turned.TLS,
                     behind.tls()
                             ? "TLS within TLS"
-                            : "it wants TLS, and tls.server.mode is disabled: start brokers and tools without"
+                            : "the client uses TLS, but tls.server.mode is disabled: start brokers and tools without"
                                     + " -Dtls.enable=true");
             return;
         }
@@ -218,11 +217,11 @@ final class PortUnification extends ByteToMessageDecoder {
     }
 
     private void refuseHttp(ChannelHandlerContext ctx) {
-        String text = "This port speaks RocketMQ's protocol and that of the controllers among themselves.\n"
+        String text = "This port serves RocketMQ's protocol and the controllers' own protocols.\n"
                 + "Metrics and health are served over HTTP at port " + settings.httpPort() + " (httpListenPort).\n";
         String response = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Length: "
                 + text.length() + "\r\nConnection: close\r\n\r\n" + text;
-        decide(Turned.HTTP, "it speaks HTTP, which is served at httpListenPort " + settings.httpPort(), ctx);
+        decide(Turned.HTTP, "the client uses HTTP, which is served at httpListenPort " + settings.httpPort(), ctx);
         ctx.writeAndFlush(Unpooled.copiedBuffer(response, StandardCharsets.US_ASCII))
                 .addListener(ChannelFutureListener.CLOSE);
     }
@@ -234,9 +233,9 @@ final class PortUnification extends ByteToMessageDecoder {
     private void turnAwayForSilence(ChannelHandlerContext ctx) {
         if (!decided && actualReadableBytes() == 0) {
             decided = true;
-            observer.onTurnedAway(Turned.SILENT, "it sent nothing");
+            observer.onTurnedAway(Turned.SILENT, "the client sent nothing");
         }
-        turnAway(ctx, Turned.SILENT, "too few bytes came in time to tell what it speaks");
+        turnAway(ctx, Turned.SILENT, "the client sent too few bytes in time to identify its protocol");
     }
 
     private void turnAway(ChannelHandlerContext ctx, Turned reason, String detail) {

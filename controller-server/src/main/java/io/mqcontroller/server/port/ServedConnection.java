@@ -68,8 +68,8 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
 
     /** Tells a client that its answer has too many bytes to be sent. */
     public static String tooLong(int bytes, int most) {
-        return "the answer would have " + bytes + " bytes, and " + most
-                + " are the most; ask for less, such as one group";
+        return "the response would have " + bytes + " bytes, and the limit is " + most
+                + "; request less, such as one group";
     }
 
     /** Address of the other side. */
@@ -191,7 +191,7 @@ public final class ServedConnection<F> extends ChannelInboundHandlerAdapter {
                 slowReaderDeadline = cutLater(
                         settings.slowReaderTimeoutMs(),
                         CloseReason.SLOW_READER,
-                        "the other side reads nothing of what it is sent");
+                        "the client is not reading its responses");
             }
         }
     }

@@ -107,7 +107,7 @@ public final class JsonBodies {
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 if (json.currentToken() != JsonToken.VALUE_STRING || names.size() == Limits.MAX_NAMES) {
                     throw new BadRequestException(
-                            "the body must hold nothing but 1 to " + Limits.MAX_NAMES + " broker names");
+                            "the body must contain only 1 to " + Limits.MAX_NAMES + " broker names");
                 }
                 names.add(json.getText());
             }
@@ -135,7 +135,7 @@ public final class JsonBodies {
 
     private static void expectEnd(JsonParser json) throws IOException, BadRequestException {
         if (json.nextToken() != null) {
-            throw new BadRequestException("there is more behind the JSON of the body");
+            throw new BadRequestException("the body has data after the JSON value");
         }
     }
 

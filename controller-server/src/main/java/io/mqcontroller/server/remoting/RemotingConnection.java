@@ -190,7 +190,7 @@ final class RemotingConnection implements FrameHandler<IncomingFrame> {
                             ServedConnection.tooLong(answer.bodyLength(), LONGEST_BODY_BYTES));
         } catch (RuntimeException e) {
             LOG.error("event=answer_failed request={}", pending.requestCode(), e);
-            return Answer.of(ResponseCode.SYSTEM_ERROR, "the answer could not be made: " + e);
+            return Answer.of(ResponseCode.SYSTEM_ERROR, "cannot build the response: " + e);
         }
     }
 }

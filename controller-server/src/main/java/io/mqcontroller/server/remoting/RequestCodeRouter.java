@@ -206,7 +206,7 @@ final class RequestCodeRouter {
                 .completeOnTimeout(
                         new Reply.Indeterminate<>("the election has not ended within " + connection.lateAnswerMs()
                                 + " ms: it waits for the lease of the master that is replaced, or for a majority of the"
-                                + " controllers; it may still happen, look at the group"),
+                                + " controllers; it may still happen, so check the group"),
                         connection.lateAnswerMs(),
                         TimeUnit.MILLISECONDS);
     }
@@ -241,9 +241,9 @@ final class RequestCodeRouter {
     private String notLeaderRemark(Reply.NotLeader<?> notLeader) {
         return notLeader
                 .leader()
-                .map(leader -> "this controller does not lead; ask " + leader + " at "
+                .map(leader -> "this controller is not the leader; ask " + leader + " at "
                         + Optional.ofNullable(members.addresses().get(leader)).orElse("an unknown address"))
-                .orElse("this controller does not lead, and knows no leader now");
+                .orElse("this controller is not the leader, and no leader is known");
     }
 
     private static Answer failed(int requestCode, Throwable failure) {

@@ -67,7 +67,7 @@ final class Requests {
         boolean designate = flag(frame, Field.DESIGNATE_ELECT);
         long id = number(frame, Field.BROKER_ID, NO_ID, Long.MAX_VALUE, NO_ID);
         if (id == 0 || designate && id == NO_ID) {
-            throw mustBe(frame, Field.BROKER_ID, "an id from 1 on");
+            throw mustBe(frame, Field.BROKER_ID, "an id of 1 or higher");
         }
         return new ElectMaster(group, id == NO_ID ? Optional.empty() : Optional.of(new BrokerId(id)), designate);
     }
@@ -133,7 +133,7 @@ final class Requests {
         SortedSet<BrokerId> ids = new TreeSet<>();
         for (String id : list.split(";", -1)) {
             if (!isId(id)) {
-                throw mustBe(frame, Field.IDS_TO_CLEAN, "ids from 1 on with a semicolon between them, such as 1;2");
+                throw mustBe(frame, Field.IDS_TO_CLEAN, "ids of 1 or higher, separated by semicolons, such as 1;2");
             }
             ids.add(new BrokerId(Long.parseLong(id)));
         }

@@ -93,9 +93,9 @@ public final class ControllerTls implements PortTls {
     private static void sayWhatProvesNothing(TlsSettings.Clients clients) {
         if (clients.certificate() != TlsSettings.ClientCertificate.NONE
                 && clients.trusted().isEmpty()) {
-            LOG.warn(
-                    "event=client_certificates_prove_nothing cause=\"tls.server.need.client.auth asks for them, and without"
-                            + " tls.server.trustCertPath anybody can make one\"");
+            LOG.warn("event=client_certificates_prove_nothing cause=\"tls.server.need.client.auth requests"
+                    + " client certificates, but without tls.server.trustCertPath any self-signed certificate"
+                    + " is accepted\"");
         }
     }
 
@@ -127,7 +127,7 @@ public final class ControllerTls implements PortTls {
             String what = String.valueOf(e.getMessage()).replaceAll("\\s+", " ").strip();
             if (!problem.equals(Optional.of(what))) {
                 problem = Optional.of(what);
-                LOG.warn("event=tls_files_refused cause=\"{}\" then=\"what was read before stays in force\"", what);
+                LOG.warn("event=tls_files_refused cause=\"{}\" then=\"the previous files remain in effect\"", what);
             }
         }
     }

@@ -38,7 +38,9 @@ final class OwnCertificate {
                 return CertifiedKey.read(certificate, key, Optional.empty());
             } catch (IOException damaged) {
                 // As after a kill while it was written. Nobody trusts this one more than another.
-                LOG.warn("event=certificate_damaged cause=\"{}\" then=\"another one is made\"", damaged.getMessage());
+                LOG.warn(
+                        "event=certificate_damaged cause=\"{}\" then=\"a new certificate is created\"",
+                        damaged.getMessage());
             }
         }
         CertifiedKey made = Keytool.make(new Keytool.Subject(subject, List.of(), DAYS, false), Optional.empty());

@@ -117,7 +117,7 @@ record TlsContexts(
         try {
             return builder.build();
         } catch (SSLException | IllegalArgumentException e) {
-            throw new IOException("TLS can't be set up (tls.protocols, tls.ciphers): " + e.getMessage(), e);
+            throw new IOException("cannot set up TLS (tls.protocols, tls.ciphers): " + e.getMessage(), e);
         }
     }
 

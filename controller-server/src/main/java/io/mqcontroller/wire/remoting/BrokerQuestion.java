@@ -36,7 +36,7 @@ public enum BrokerQuestion {
     public byte[] ask(String host, int port, int timeoutMs) throws IOException {
         InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
-            throw new UnknownHostException("no host is known by the name " + host);
+            throw new UnknownHostException("unknown host " + host);
         }
         try (Socket socket = new Socket()) {
             socket.connect(address, timeoutMs);
@@ -50,7 +50,7 @@ public enum BrokerQuestion {
             socket.getOutputStream().write(ByteBufUtil.getBytes(request));
             return answer(socket.getInputStream());
         } catch (MalformedFrameException e) {
-            throw new IOException("what answers there is no broker: " + e.getMessage(), e);
+            throw new IOException("the server at that address is not a broker: " + e.getMessage(), e);
         }
     }
 
@@ -61,13 +61,13 @@ public enum BrokerQuestion {
         while (true) {
             int length = in.read(piece);
             if (length < 0) {
-                throw new IOException("the connection was closed without an answer");
+                throw new IOException("the connection was closed without a response");
             }
             received.writeBytes(piece, 0, length);
             IncomingFrame frame = reader.read(received, FrameReader.MAX_FRAME_BYTES);
             if (frame != null && frame.isResponse() && frame.opaque() == requestCode) {
                 if (frame.code() != ResponseCode.SUCCESS) {
-                    throw new IOException("it refuses the question, with code " + frame.code());
+                    throw new IOException("the broker rejected the request with code " + frame.code());
                 }
                 return ByteBufUtil.getBytes(frame.body());
             }

@@ -58,7 +58,8 @@ public final class CertificateFolder {
     public void makeIssuer() throws IOException {
         Path place = folder.resolve("ca");
         if (Files.exists(place)) {
-            throw new IOException(place + " exists already; \"mqctl cert renew\" makes new certificates with that CA");
+            throw new IOException(
+                    place + " already exists; \"mqctl cert renew\" creates new certificates with that CA");
         }
         issuer = Keytool.make(new Subject("issuer of " + cluster, List.of(), ISSUER_DAYS, true), Optional.empty());
         save(place, issuer);
@@ -77,7 +78,7 @@ public final class CertificateFolder {
     public String add(String role, String name, Optional<String> host) throws IOException {
         if (name.isEmpty() || name.matches("(?s).*[\\s,/\\p{Cntrl}].*")) {
             throw new IOException(
-                    "\"" + name + "\" can't name a certificate: leave out whitespace, commas and slashes");
+                    "\"" + name + "\" is not a valid certificate name; remove whitespace, commas and slashes");
         }
         return add(new Holder(new RoleUri(cluster, role, name), host));
     }

@@ -29,7 +29,7 @@ public final class Certificates {
             }
         }
         if (certificates.isEmpty()) {
-            throw new IOException(file + " has no certificate in it, only keys or other things");
+            throw new IOException(file + " contains no certificate");
         }
         return certificates;
     }
@@ -42,7 +42,7 @@ public final class Certificates {
                 text.append(PemBlock.write(KIND, certificate.getEncoded()));
             } catch (CertificateException e) {
                 throw new IOException(
-                        "the certificate of " + certificate.getSubjectX500Principal() + " can't be written", e);
+                        "the certificate of " + certificate.getSubjectX500Principal() + " cannot be written", e);
             }
         }
         return text.toString();
@@ -63,9 +63,9 @@ public final class Certificates {
                     return usual;
                 }
             }
-            throw new IOException("this Java runtime can't check certificates");
+            throw new IOException("this Java runtime cannot check certificates");
         } catch (GeneralSecurityException e) {
-            throw new IOException("the issuers can't be used: " + e.getMessage(), e);
+            throw new IOException("the CA certificates cannot be used: " + e.getMessage(), e);
         }
     }
 
@@ -74,7 +74,7 @@ public final class Certificates {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
             return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(content));
         } catch (CertificateException e) {
-            throw new IOException(file + ": a certificate can't be read: " + e.getMessage(), e);
+            throw new IOException(file + ": a certificate cannot be read: " + e.getMessage(), e);
         }
     }
 }

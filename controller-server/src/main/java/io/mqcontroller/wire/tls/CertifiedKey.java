@@ -62,7 +62,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
             signature.update(text);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
-            throw new IOException("the key can't be used: " + e.getMessage(), e);
+            throw new IOException("the key cannot be used: " + e.getMessage(), e);
         }
     }
 

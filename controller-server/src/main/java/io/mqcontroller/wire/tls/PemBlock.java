@@ -26,10 +26,10 @@ record PemBlock(String kind, String headers, byte[] content) {
     /** @throws IOException if the file can't be read, or has no readable block; the message names it */
     static List<PemBlock> read(Path file) throws IOException {
         if (!Files.isReadable(file)) {
-            throw new IOException(file + (Files.exists(file) ? " can't be read by this user" : " is not there"));
+            throw new IOException(file + (Files.exists(file) ? " cannot be read by this user" : " does not exist"));
         }
         if (Files.size(file) > MAX_FILE_BYTES) {
-            throw new IOException(file + " is longer than any file of certificates");
+            throw new IOException(file + " is too large for a PEM file");
         }
         List<PemBlock> blocks = new ArrayList<>();
         Matcher found = BLOCK.matcher(text(Files.readAllBytes(file)));
@@ -38,11 +38,11 @@ record PemBlock(String kind, String headers, byte[] content) {
                 byte[] content = Base64.getMimeDecoder().decode(found.group(3));
                 blocks.add(new PemBlock(found.group(1), found.group(2), content));
             } catch (IllegalArgumentException e) {
-                throw new IOException(file + ": the " + found.group(1) + " is damaged: " + e.getMessage(), e);
+                throw new IOException(file + ": the " + found.group(1) + " is corrupt: " + e.getMessage(), e);
             }
         }
         if (blocks.isEmpty()) {
-            throw new IOException(file + " has no -----BEGIN …----- in it: it must be a PEM file");
+            throw new IOException(file + " has no -----BEGIN …----- line; it must be a PEM file");
         }
         return blocks;
     }

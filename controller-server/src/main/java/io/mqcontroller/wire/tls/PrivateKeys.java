@@ -41,13 +41,13 @@ final class PrivateKeys {
                     return KeyFactory.getInstance(fits.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
                 } catch (GeneralSecurityException e) {
                     throw new IOException(
-                            file + ": the key can't be read as one for " + fits.getAlgorithm()
-                                    + ", which its certificate has: " + e.getMessage(),
+                            file + ": the key does not match its certificate's algorithm, " + fits.getAlgorithm() + ": "
+                                    + e.getMessage(),
                             e);
                 }
             }
         }
-        throw new IOException(file + " has no private key in it");
+        throw new IOException(file + " contains no private key");
     }
 
     static String write(PrivateKey key) {
@@ -61,8 +61,9 @@ final class PrivateKeys {
             case "ENCRYPTED " + KIND -> decrypt(block.content(), file, password);
             default -> {
                 if (block.headers().contains("ENCRYPTED")) {
-                    throw new IOException(file + " is encrypted in an old way: openssl pkcs8 -topk8 -in " + file
-                            + " -out NEW_FILE writes it anew");
+                    throw new IOException(
+                            file + " uses a legacy encryption format; convert it with: openssl pkcs8 -topk8 -in " + file
+                                    + " -out NEW_FILE");
                 }
                 yield wrapped(block.content(), fits);
             }
@@ -71,7 +72,7 @@ final class PrivateKeys {
 
     private static byte[] decrypt(byte[] content, Path file, Optional<String> password) throws IOException {
         if (password.isEmpty()) {
-            throw new IOException(file + " has a password, and none is given");
+            throw new IOException(file + " is encrypted, but no password is configured");
         }
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(content);
@@ -84,7 +85,8 @@ final class PrivateKeys {
             cipher.init(Cipher.DECRYPT_MODE, key, info.getAlgParameters());
             return info.getKeySpec(cipher).getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + ": the password does not open it, or this Java can't decrypt it: " + e, e);
+            throw new IOException(
+                    file + ": the password is wrong, or this Java runtime cannot decrypt the key: " + e, e);
         }
     }
 

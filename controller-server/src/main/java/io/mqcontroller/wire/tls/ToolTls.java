@@ -32,7 +32,7 @@ public final class ToolTls {
             context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("TLS can't be set up: " + e.getMessage(), e);
+            throw new IOException("cannot set up TLS: " + e.getMessage(), e);
         }
     }
 

@@ -166,7 +166,7 @@ class ConfigLoaderTest {
                 jRaftControllerRPCAddr=10.0.0.1:9770,10.0.0.2:9770,10.0.0.3:9770
                 controllerStorePath=/data/store
                 """;
-        assertMistakes(jRaft, "names the members by keys of jRaft", "mqctl config import");
+        assertMistakes(jRaft, "uses jRaft keys to name the members", "mqctl config import");
 
         Path file = Files.writeString(folder.resolve("jraft.conf"), jRaft);
         assertEquals(
@@ -185,7 +185,7 @@ class ConfigLoaderTest {
                 load(ONE_OF_THREE + "controllerStorePath=$HOME/store\n")
                         .config()
                         .store());
-        assertMistakes(ONE_OF_THREE + "controllerStorePath=${DATA}/store\n", "has a variable that is not known here");
+        assertMistakes(ONE_OF_THREE + "controllerStorePath=${DATA}/store\n", "contains an unknown variable");
     }
 
     @Test
@@ -255,10 +255,10 @@ class ConfigLoaderTest {
                 "controllerDLegerGroup=g\ncontrollerDLegerSelfId=n1\ncontrollerDLegerPeers=" + peers + "\n";
         assertMistakes(
                 severalMachines.replace("10.0.0.2", "127.0.0.1"),
-                "controllerDLegerPeers: n1-127.0.0.1:9877 is out of reach for brokers on other machines");
+                "controllerDLegerPeers: n1-127.0.0.1:9877 is unreachable for brokers on other machines");
         assertMistakes(
                 severalMachines + "controllerAdvertisedPeers=" + peers.replace("10.0.0.3", "localhost") + "\n",
-                "controllerAdvertisedPeers: n2-localhost:9877 is out of reach");
+                "controllerAdvertisedPeers: n2-localhost:9877 is unreachable");
         assertMistakes(
                 severalMachines + "controllerAdvertisedPeers=n0-10.0.0.1:9877\n",
                 "controllerAdvertisedPeers: must name the same ids");
@@ -266,14 +266,13 @@ class ConfigLoaderTest {
 
     @Test
     void anAddressToListenOnIsNoAddressToDial() {
-        assertMistakes(ONE_OF_THREE.replace("n1-127.0.0.1", "n1-0.0.0.0"), "can't be dialled");
+        assertMistakes(ONE_OF_THREE.replace("n1-127.0.0.1", "n1-0.0.0.0"), "is a wildcard address");
     }
 
     @Test
     void httpNeedsAPortOfItsOwn() {
         assertMistakes(ONE_OF_THREE + "httpListenPort=9878\n", "httpListenPort=9878");
-        assertMistakes(
-                ONE_OF_THREE + "httpListenPort=9877\n", "httpListenPort=9877: is the port for peers and brokers of n0");
+        assertMistakes(ONE_OF_THREE + "httpListenPort=9877\n", "httpListenPort=9877: is already the port of n0");
     }
 
     @Test
@@ -284,7 +283,7 @@ class ConfigLoaderTest {
             assertEquals(9880 + i, loaded.config().http().port());
         }
         assertTrue(
-                load(ONE_OF_THREE).live().explained().contains("# follows from controllerDLegerPeers"),
+                load(ONE_OF_THREE).live().explained().contains("# derived from controllerDLegerPeers"),
                 load(ONE_OF_THREE).live().explained());
         assertEquals(
                 9880,
@@ -362,12 +361,12 @@ class ConfigLoaderTest {
         assertMistakes(
                 file + "tls.server.mode=Permissive\n",
                 "tls.server.mode is Permissive in file ",
-                "and enforcing in file " + tls + ": write it in one place");
+                "and enforcing in file " + tls + ": set it in only one place");
         assertMistakes(ONE_OF_THREE + "tls.server.mode=strict\n", "must be disabled, permissive or enforcing");
         assertMistakes(ONE_OF_THREE + "tls.server.certPath=/c.pem\n", "tls.server.keyPath is missing");
         assertMistakes(
                 ONE_OF_THREE + "initAuthenticationUser={\"username\":\"rocketmq2\",\"password\":\"12345678\"}\n",
-                "which everybody knows");
+                "which is public");
     }
 
     @Test
@@ -376,7 +375,7 @@ class ConfigLoaderTest {
                 InvalidConfigException.class,
                 () -> ConfigLoader.load(Optional.of(folder.resolve("absent.conf")), Map.of(), "/home"));
 
-        assertTrue(e.mistakes().get(0).contains("absent.conf: can't be read"), e.getMessage());
+        assertTrue(e.mistakes().get(0).contains("absent.conf: cannot be read"), e.getMessage());
         assertEquals(1, e.mistakes().size(), e.getMessage());
     }
 

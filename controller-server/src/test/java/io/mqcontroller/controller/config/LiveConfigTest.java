@@ -86,7 +86,8 @@ class LiveConfigTest {
                 .orElseThrow();
 
         assertEquals(Refused.Reason.NOT_CHANGEABLE, refused.reason());
-        assertTrue(refused.message().startsWith("controllerStorePath can't be changed at run time"), refused.message());
+        assertTrue(
+                refused.message().startsWith("controllerStorePath cannot be changed at run time"), refused.message());
     }
 
     @Test

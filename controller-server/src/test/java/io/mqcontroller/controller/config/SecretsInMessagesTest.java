@@ -61,7 +61,7 @@ class SecretsInMessagesTest {
     void theSampleSecretIsRejectedUnderAnyName() throws IOException {
         String said = saidByController(
                 file("innerClientAuthenticationCredentials={\"accessKey\":\"mine\",\"secretKey\":\"12345678\"}"));
-        assertTrue(said.contains("everybody knows") && !said.contains("12345678"), said);
+        assertTrue(said.contains("which is public") && !said.contains("12345678"), said);
     }
 
     private static String saidByController(Path file) {

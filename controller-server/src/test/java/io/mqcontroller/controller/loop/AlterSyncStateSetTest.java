@@ -175,7 +175,7 @@ class AlterSyncStateSetTest {
             var change = h.alter("g", 1, 1, ids(1), 2);
             h.deliver(h.raft.rejectNext(Rejection.DISK_FULL));
             assertEquals(
-                    "the controllers' disks are full; nothing was changed, ask again when there is room",
+                    "the controllers' disks are full; nothing was changed; free disk space and try again",
                     change.message());
             var read = h.info("g");
             h.deliver(h.raft.readNext(new ReadResult.Ready(h.raft.log.size())));

@@ -120,7 +120,7 @@ class GroupInspectionTest {
         h.pass(500);
 
         assertTrue(
-                details("g").trouble().text().contains("by its lease; then somebody else is elected"),
+                details("g").trouble().text().contains("ms; then another replica is elected"),
                 details("g").trouble().text());
         both.get(1).beat().value();
         h.pass(1_900);

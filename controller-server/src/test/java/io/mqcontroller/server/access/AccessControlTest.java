@@ -89,7 +89,7 @@ class AccessControlTest {
         assertEquals(
                 List.of(
                         new Refusals.Refusal("broker a", "heartbeat", "neither a certificate nor a signature", 0),
-                        new Refusals.Refusal("10.0.0.9:5", "drain", "not the secret of alice", 0)),
+                        new Refusals.Refusal("10.0.0.9:5", "drain", "wrong secret for alice", 0)),
                 access.lacking(1_000));
     }
 

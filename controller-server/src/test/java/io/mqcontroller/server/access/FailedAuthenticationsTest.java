@@ -11,7 +11,7 @@ class FailedAuthenticationsTest {
     private final FailedAuthentications failures = new FailedAuthentications();
 
     private void fail(Caller caller, long nowMs) {
-        failures.add(FailedAuthentications.Protocol.RPC, caller, "admin", "not the secret of admin", nowMs);
+        failures.add(FailedAuthentications.Protocol.RPC, caller, "admin", "wrong secret for admin", nowMs);
     }
 
     @Test

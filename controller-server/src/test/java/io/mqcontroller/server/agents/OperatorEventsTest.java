@@ -109,7 +109,7 @@ class OperatorEventsTest {
         assertEquals(
                 List.of(
                         "OPERATOR_ASKED promote controller n3",
-                        "OPERATOR_ASKED hand leadership on",
+                        "OPERATOR_ASKED transfer leadership",
                         "CONTROLLER_DRAINED ",
                         "CONTROLLER_UNDRAINED "),
                 told(tool));

@@ -278,7 +278,7 @@ class OperatorRequestsTest {
         tool.inspector.configuration.put("remark", "x".repeat(17 << 20));
         ServerFrame answer = ask(request);
         assertEquals(StatusCode.PRECONDITION_FAILED, answer.getStatus().getCode());
-        assertTrue(answer.getStatus().getMessage().contains("ask for less"), answer.getStatus()::getMessage);
+        assertTrue(answer.getStatus().getMessage().contains("request less"), answer.getStatus()::getMessage);
         tool.inspector.configuration.remove("remark");
         assertEquals(StatusCode.OK, ask(request).getStatus().getCode());
     }

@@ -56,7 +56,7 @@ class NamesrvMainTest {
         assertTrue(wants("enablecontrollerinnamesrv=True\n", "UTF-8"));
         IllegalArgumentException refusal =
                 assertThrows(IllegalArgumentException.class, () -> wants("enableControllerInNamesrv=yes\n", "UTF-8"));
-        assertTrue(refusal.getMessage().contains("write true"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("expected true"), refusal.getMessage());
     }
 
     private boolean wants(String text, String charset) throws IOException {

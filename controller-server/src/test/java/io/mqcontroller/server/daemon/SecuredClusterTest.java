@@ -321,7 +321,7 @@ class SecuredClusterTest {
         "brokerClusterName=C, '', has no brokerName",
         "brokerName=a;USETLS=false, '', sets USETLS",
         "brokerName=a, --broker FILE, second file of the group DefaultCluster/a",
-        "brokerName=a, --operator ../x, can't name a certificate",
+        "brokerName=a, --operator ../x, is not a valid certificate name",
         "brokerName=a, --days 0, --days must be at least 1"
     })
     void wrongInputWritesNothing(String lines, String more, String error) throws IOException {

@@ -71,7 +71,7 @@ class SecuredDaemonsTest {
                 forgeStoreNumbers(node);
                 daemons.start(node);
             }
-            awaitOnAll(daemons, "another store");
+            awaitOnAll(daemons, "lost the store");
             List.of(0, 1, 2).forEach(daemons::stop);
 
             String numbers = IntStream.range(0, 3)

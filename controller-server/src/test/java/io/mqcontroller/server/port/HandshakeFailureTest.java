@@ -13,6 +13,6 @@ class HandshakeFailureTest {
     void aMissingCertificateIsNamedWhateverTheRuntimePutsBefore(String message) {
         String words = HandshakeFailure.inWords(new SSLHandshakeException(message));
 
-        assertTrue(words.startsWith("it shows no certificate"), words);
+        assertTrue(words.startsWith("it presents no certificate"), words);
     }
 }

@@ -265,8 +265,8 @@ class ControllerTlsTest {
     /** Each by the same issuer, but the second; the first has none. */
     @ParameterizedTest
     @CsvSource({
-        "'', , it shows no certificate",
-        "strangers/operator-alice, , of no issuer in tls.server.trustCertPath",
+        "'', , it presents no certificate",
+        "strangers/operator-alice, , not signed by a CA in tls.server.trustCertPath",
         "expired, -days -1, its certificate has expired",
         "of-a-server, -extfile only-server, Extended key usage does not permit use for TLS client authentication",
     })

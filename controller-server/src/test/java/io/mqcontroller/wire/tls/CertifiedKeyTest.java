@@ -64,10 +64,10 @@ class CertifiedKeyTest {
         openssl("req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -days 2 -subj /CN=n0");
         openssl("genrsa -out other.pem 2048");
         assertMessage("other.pem is not the key of the first certificate", "other.pem");
-        assertMessage("cert.pem has no private key in it", "cert.pem");
-        assertMessage("absent.pem is not there", "absent.pem");
+        assertMessage("cert.pem contains no private key", "cert.pem");
+        assertMessage("absent.pem does not exist", "absent.pem");
         openssl("pkcs8 -topk8 -in key.pem -out locked.pem -passout pass:geheim");
-        assertMessage("locked.pem has a password, and none is given", "locked.pem");
+        assertMessage("locked.pem is encrypted, but no password is configured", "locked.pem");
         openssl("rsa -in key.pem -aes128 -traditional -out old.pem -passout pass:geheim");
         assertMessage("openssl pkcs8 -topk8", "old.pem");
         Files.writeString(folder.resolve("nothing.pem"), "hello");

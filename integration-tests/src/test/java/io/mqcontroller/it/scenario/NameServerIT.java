@@ -103,7 +103,7 @@ class NameServerIT {
             assertEquals(2, process.awaitExit(60), () -> process.tail(20));
             assertEquals(
                     List.of("mqnamesrv: " + folder.resolve("absent.conf")
-                            + " can't be read: give a properties file with -c"),
+                            + " cannot be read: give a properties file with -c"),
                     process.lines());
         }
     }

@@ -90,7 +90,7 @@ class SecurityIT {
                 new OperatorCommand(folder, cluster.controllers().awaitLeader().address());
         OperatorCommand.Result check = tool.run("security", "check");
         assertEquals(1, check.exitCode(), check.toString());
-        assertTrue(check.output().contains("not the secret of inner"), check.toString());
+        assertTrue(check.output().contains("wrong secret for inner"), check.toString());
         Broker stranger = cluster.brokers().get(1);
         stranger.process().terminate(60);
         stranger.configure("innerClientAuthenticationCredentials", BROKERS);

@@ -335,6 +335,8 @@ final class LifecycleGroup implements AutoCloseable {
         Set<Long> members = new HashSet<>(Set.of(master.id()));
         for (StoreReplica slave : slaves) {
             awaitLog(slave);
+            // Compacted topics are compared only when the slave has all topics.
+            slave.host().topics.putAll(master.host().topics);
             await(
                     () -> unfit(slave),
                     () -> problem(slave).isEmpty() && !master.queues().isComparing(slave.id()));

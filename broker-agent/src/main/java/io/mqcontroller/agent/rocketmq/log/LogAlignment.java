@@ -17,6 +17,8 @@ import java.util.OptionalLong;
  */
 public final class LogAlignment {
     private static final long NOT_PROVEN = -1;
+    private static final String REBUILD =
+            "move its storePathRootDir and storePathCommitLog aside as in the runbook rebuild-replica";
 
     private final OwnLog mine;
     private final List<Start> myEpochs;
@@ -76,9 +78,7 @@ public final class LogAlignment {
             throw new ImpossibleException(
                     "its mappedFileSizeCommitLog is " + mine.fileSize() + ", and its master's is " + wanted
                             + "; write mappedFileSizeCommitLog=" + wanted + " into its broker.conf"
-                            + (mine.end() > 0
-                                    ? ", and restart it with a new storePathRootDir that has its brokerIdentity"
-                                    : " and restart it"));
+                            + (mine.end() > 0 ? ", and " + REBUILD : " and restart it"));
         }
     }
 
@@ -95,7 +95,7 @@ public final class LogAlignment {
                     "its commit log has another history than its master's: their epochs agree, but the"
                             + " messages at offset " + last.getAsLong()
                             + " differ. If its store comes from another group or from a wrong"
-                            + " backup, restart it with a new storePathRootDir that has its brokerIdentity, and keep the old store");
+                            + " backup, " + REBUILD);
         }
     }
 

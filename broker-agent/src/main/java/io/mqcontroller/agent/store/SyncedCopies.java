@@ -18,6 +18,9 @@ public final class SyncedCopies {
     private static final Duration NOT_OLDER_BY = Duration.ofMinutes(10);
 
     private final Map<Path, SmallFile> files;
+    /** Keeps an older content from replacing a newer copy. Each file has its own, so {@link #sync} waits for no other file. */
+    private final Map<Path, Object> locks = new ConcurrentHashMap<>();
+
     private final Map<Path, FileTime> copied = new ConcurrentHashMap<>();
 
     public SyncedCopies(StoreFiles store) {
@@ -42,18 +45,20 @@ public final class SyncedCopies {
         }
     }
 
-    /** Returns whether the file was intact. The lock keeps an older content from replacing a newer copy. */
-    private synchronized boolean copy(Path file, SmallFile kind) throws IOException {
-        FileTime modified = Files.getLastModifiedTime(file);
-        byte[] content = Files.readAllBytes(file);
-        if (!kind.isWhole(content)) {
-            return false;
+    /** Returns whether the file was intact. */
+    private boolean copy(Path file, SmallFile kind) throws IOException {
+        synchronized (locks.computeIfAbsent(file, any -> new Object())) {
+            FileTime modified = Files.getLastModifiedTime(file);
+            byte[] content = Files.readAllBytes(file);
+            if (!kind.isWhole(content)) {
+                return false;
+            }
+            // Otherwise a power cut could bring an older intact content back, and the start would ignore the copy.
+            FileSync.sync(file);
+            StoreRepair.replace(copyOf(file), content);
+            copied.put(file, modified);
+            return true;
         }
-        // Otherwise a power cut could bring an older intact content back, and the start would ignore the copy.
-        FileSync.sync(file);
-        StoreRepair.replace(copyOf(file), content);
-        copied.put(file, modified);
-        return true;
     }
 
     static Path copyOf(Path file) {

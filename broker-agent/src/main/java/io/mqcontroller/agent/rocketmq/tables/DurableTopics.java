@@ -43,7 +43,7 @@ final class DurableTopics implements PutMessageHook {
 
     /** Returns when all topics are on the disk. */
     void sync() throws IOException {
-        // RocketMQ rewrites the file under this lock.
+        // RocketMQ rewrites the file under this lock. Only changes of topics and their first messages wait for it.
         synchronized (topics) {
             List<String> changed = topics.getTopicConfigTable().keySet().stream()
                     .filter(topic -> !isDurable(topic))

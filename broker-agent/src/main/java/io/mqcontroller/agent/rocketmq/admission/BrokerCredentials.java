@@ -2,13 +2,13 @@ package io.mqcontroller.agent.rocketmq.admission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mqcontroller.agent.rocketmq.config.CredentialsJson;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 
 /**
  * Holds the credentials by which the brokers of a group recognise each other, and makes and checks proofs of them.
@@ -39,24 +38,16 @@ public record BrokerCredentials(List<User> users) {
 
     /** @param json the value of {@code innerClientAuthenticationCredentials}, in which RocketMQ ignores the alternate keys */
     public static BrokerCredentials parse(String json) {
-        Map<?, ?> keys = json == null || json.isBlank() ? Map.of() : RemotingSerializable.fromJson(json, HashMap.class);
-        Optional<User> own = user(keys.get("accessKey"), keys.get("secretKey"));
-        Optional<User> alternate = user(keys.get("alternateAccessKey"), keys.get("alternateSecretKey"));
-        if (alternate.isEmpty()
-                ? keys.containsKey("alternateAccessKey") || keys.containsKey("alternateSecretKey")
-                : own.isEmpty()) {
+        CredentialsJson keys = CredentialsJson.parse(json);
+        Optional<User> own = keys.user("accessKey", "secretKey");
+        Optional<User> alternate = keys.user("alternateAccessKey", "alternateSecretKey");
+        if (alternate.isEmpty() ? keys.has("alternateAccessKey") || keys.has("alternateSecretKey") : own.isEmpty()) {
             throw new IllegalArgumentException(
                     "innerClientAuthenticationCredentials is incomplete: alternate credentials need"
                             + " accessKey, secretKey, alternateAccessKey and alternateSecretKey");
         }
         return new BrokerCredentials(
                 Stream.concat(own.stream(), alternate.stream()).toList());
-    }
-
-    private static Optional<User> user(Object accessKey, Object secretKey) {
-        // RocketMQ also takes a number for a text.
-        User user = new User(Objects.toString(accessKey, ""), Objects.toString(secretKey, ""));
-        return user.name().isBlank() || user.secret().isBlank() ? Optional.empty() : Optional.of(user);
     }
 
     boolean areConfigured() {

@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLSocketFactory;
@@ -18,7 +16,6 @@ import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.TlsHelper;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
-import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 
 /** Reads from the broker's own settings how it connects to others, for the agent in it. */
 public final class BrokerLogin {
@@ -27,7 +24,8 @@ public final class BrokerLogin {
     public static ControllerAccess of(NettyClientConfig client, AuthConfig auth) {
         return new ControllerAccess(
                 client.isUseTLS() ? Optional.of(tls()) : Optional.empty(),
-                user(auth.getInnerClientAuthenticationCredentials()));
+                CredentialsJson.parse(auth.getInnerClientAuthenticationCredentials())
+                        .user("accessKey", "secretKey"));
     }
 
     /** Sockets to controllers, as RocketMQ's settings {@code tls.client.*} say it. */
@@ -71,15 +69,5 @@ public final class BrokerLogin {
 
     private static boolean isUnset(String path) {
         return path == null || path.isEmpty();
-    }
-
-    private static Optional<ControllerAccess.User> user(String credentials) {
-        if (credentials == null || credentials.isBlank()) {
-            return Optional.empty();
-        }
-        Map<?, ?> read = RemotingSerializable.fromJson(credentials, HashMap.class);
-        return read.get("accessKey") instanceof String name && read.get("secretKey") instanceof String secret
-                ? Optional.of(new ControllerAccess.User(name, secret))
-                : Optional.empty();
     }
 }

@@ -3,7 +3,9 @@ package io.mqcontroller.agent.rocketmq.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,14 @@ class CredentialsCheckTest {
         assertEquals(1, errors.size());
         assertFalse(errors.get(0).contains("HIDDEN"));
         assertEquals(List.of(), CredentialsCheck.errors(new Properties()));
+    }
+
+    @Test
+    void aNumberCountsAsASecret() {
+        assertEquals(
+                Optional.of(new User("a", "4711")),
+                CredentialsJson.parse("{\"accessKey\":\"a\",\"secretKey\":4711}")
+                        .user("accessKey", "secretKey"));
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.apache.rocketmq.store.GetMessageResult;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.kv.CompactionStore;
+import org.apache.rocketmq.store.queue.ConsumeQueueStore;
 
 /**
  * Replaces RocketMQ's table of compaction logs by one whose logs can be exchanged. The files and the compaction stay RocketMQ's. Its own
@@ -75,7 +76,7 @@ final class AgentCompactionStore extends CompactionStore {
         return ids;
     }
 
-    /** @throws UncheckedIOException if the log's files are corrupt */
+    /** @throws UncheckedIOException if the log's files are corrupt, or RocketMQ has no such log for this type of store */
     CompactedQueue queue(QueueId id) {
         return queues.computeIfAbsent(id, this::open);
     }
@@ -89,7 +90,11 @@ final class AgentCompactionStore extends CompactionStore {
             getCompactionSchedule().scheduleWithFixedDelay(queue::compact, periodMs, periodMs, TimeUnit.MILLISECONDS);
             return queue;
         } catch (IOException e) {
-            throw new UncheckedIOException("the compaction log of " + id + " cannot be opened", e);
+            String advice = store.getQueueStore() instanceof ConsumeQueueStore
+                    ? "check the disk"
+                    : "from RocketMQ 5.4 on, compacted topics need storeType=default";
+            throw new UncheckedIOException(
+                    "compaction log of " + id + " cannot be opened; " + advice + ": " + e.getMessage(), e);
         }
     }
 

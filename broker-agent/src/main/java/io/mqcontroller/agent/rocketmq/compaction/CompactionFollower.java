@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.compaction;
 
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,12 @@ final class CompactionFollower implements Runnable {
     /** Reads the logs as they are now, so a fault counts before the next round has found it. */
     Optional<String> problem() {
         for (QueueId id : logs.configured()) {
-            LogState state = logs.queue(id).state();
+            LogState state;
+            try {
+                state = logs.queue(id).state();
+            } catch (UncheckedIOException e) {
+                return Optional.of("its " + e.getMessage());
+            }
             String copy = copying.get(id);
             if (copy != null
                     || !compared
@@ -143,7 +149,7 @@ final class CompactionFollower implements Runnable {
 
     /** A master that does not respond changes nothing about a log without a fault. Returns whether the log needs the master. */
     private boolean onFailure(QueueId id, Throwable cause) {
-        if (isEnded() || (!copying.containsKey(id) && logs.queue(id).state().fault() == LogState.Fault.NONE)) {
+        if (isEnded() || (!copying.containsKey(id) && isFaultless(id))) {
             return false;
         }
         String text = "cannot be copied: " + cause.getMessage();
@@ -151,5 +157,13 @@ final class CompactionFollower implements Runnable {
             LOG.warn("agent: the compaction log of " + id + " " + text, cause);
         }
         return true;
+    }
+
+    private boolean isFaultless(QueueId id) {
+        try {
+            return logs.queue(id).state().fault() == LogState.Fault.NONE;
+        } catch (UncheckedIOException unopened) {
+            return false;
+        }
     }
 }

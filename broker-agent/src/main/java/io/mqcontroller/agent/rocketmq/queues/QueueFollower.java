@@ -172,7 +172,10 @@ final class QueueFollower implements Runnable {
         Pending now = pending;
         pending = null;
         maintenance.finishRebuild(() -> ended);
-        if (now.request() > completed || scanner.isDue()) {
+        // The master waits for a new mark: to admit this slave to the SyncStateSet, or to confirm a deletion.
+        boolean awaited = comparedMark != now.states().mark();
+        // Only this scan finds a queue that came and went between two of the master's.
+        if (awaited || now.request() > completed || scanner.isDue()) {
             scanner.scan(known::onOwnChange);
         }
         Optional<String> unrepaired = compareAndRepair(now);
@@ -186,8 +189,7 @@ final class QueueFollower implements Runnable {
             repairRetryMs = Math.min(MAX_RETRY_MS, 2 * repairRetryMs);
             return repairRetryMs;
         }
-        // The master waits for a new mark: to admit this slave to the SyncStateSet, or to confirm a deletion.
-        boolean urgent = comparedMark != now.states().mark() || requested.get() > now.request();
+        boolean urgent = awaited || requested.get() > now.request();
         comparedMark = now.states().mark();
         repairRetryMs = RETRY_MS;
         problem = "";
@@ -229,14 +231,19 @@ final class QueueFollower implements Runnable {
         return unrepaired;
     }
 
-    private Optional<String> firstDifference(Map<QueueId, QueueState> batch, Pending with) {
+    private Optional<String> firstDifference(Map<QueueId, QueueState> batch, Pending with) throws IOException {
+        QueueComparison comparison = comparison(with);
         return batch.keySet().stream()
-                .flatMap(id -> known.difference(id, comparison(with)).stream())
+                .flatMap(id -> known.difference(id, comparison).stream())
                 .findFirst();
     }
 
     /** Made for each use, because files may expire here at any time. */
-    private QueueComparison comparison(Pending with) {
+    private QueueComparison comparison(Pending with) throws IOException {
+        if (with.states().asOf() < store.getMinPhyOffset()) {
+            // A rebuild adds the messages behind the master's state from the commit log, and would miss some.
+            throw new IOException("messages have expired here that are newer than the master's response");
+        }
         return new QueueComparison(with.states().asOf(), Math.max(with.states().logBegin(), store.getMinPhyOffset()));
     }
 }

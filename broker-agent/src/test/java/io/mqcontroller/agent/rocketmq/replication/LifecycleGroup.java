@@ -139,16 +139,23 @@ final class LifecycleGroup implements AutoCloseable {
     }
 
     void create(String topic, Kind wanted) {
-        // RocksDB has no batch queues, and in its first releases no light message queues.
-        boolean lacksLight = RocketMqRelease.running().compareTo(new RocketMqRelease(5, 3, 3)) < 0;
-        Kind kind =
-                withRocksDb && (wanted == Kind.BATCH || (wanted == Kind.LIGHT && lacksLight)) ? Kind.SIMPLE : wanted;
+        Kind kind = withRocksDb && !worksWithRocksDb(wanted) ? Kind.SIMPLE : wanted;
         kinds.put(topic, kind);
         configure(topic, kind);
         queuesOf(topic).forEach(model::clear);
         if (kind == Kind.COMPACTED) {
             queuesOf(topic).forEach(model::keepByKey);
         }
+    }
+
+    static boolean worksWithRocksDb(Kind kind) {
+        int age = RocketMqRelease.running().compareTo(new RocketMqRelease(5, 3, 3));
+        return switch (kind) {
+            case SIMPLE, UNLISTED -> true;
+            case BATCH -> false;
+            case LIGHT -> age >= 0;
+            case COMPACTED -> age <= 0;
+        };
     }
 
     private void configure(String topic, Kind kind) {
@@ -368,7 +375,7 @@ final class LifecycleGroup implements AutoCloseable {
         return slave + " is fit; it says: " + problem(slave).orElse("nothing");
     }
 
-    private static Optional<String> problem(StoreReplica slave) {
+    static Optional<String> problem(StoreReplica slave) {
         return slave.queues().problem().or(CompactedTopics.of(slave.store()).orElseThrow()::problem);
     }
 

@@ -14,11 +14,18 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.attribute.CQType;
 import org.apache.rocketmq.store.ConsumeQueue;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,6 +152,23 @@ class ReplicatedQueuesTest {
     }
 
     @Test
+    void aSlaveThatCannotOpenACompactionLogNamesTheCause() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.COMPACTED, FIRST, 3);
+        StoreReplica rocksDb = group.newReplica(new Storage(true, 16));
+
+        group.join(rocksDb, false);
+
+        if (LifecycleGroup.worksWithRocksDb(Kind.COMPACTED)) {
+            group.check();
+        } else {
+            rocksDb.awaitAllOf(group.master());
+            StoreReplica.within("the cause")
+                    .until(() -> LifecycleGroup.problem(rocksDb).orElse("").contains("need storeType=default"));
+        }
+    }
+
+    @Test
     void aCorruptQueueOfTheMasterNeitherReachesNorBlocksASlave() throws Exception {
         begin(Set.of());
         createAndSend(Kind.SIMPLE, FIRST, 3);
@@ -205,6 +229,56 @@ class ReplicatedQueuesTest {
         send(FIRST, 3);
 
         group.check();
+    }
+
+    @Test
+    void aConfirmedDeletionCoversAQueueThatNoResponseHasNamed() throws Exception {
+        begin(Set.of());
+        group.join(slave, false);
+        group.check();
+        postponeScans(slave.store());
+        group.check();
+        group.awaitFit();
+
+        group.master().fallSilent();
+        createAndSend(Kind.SIMPLE, FIRST, 3);
+        StoreReplica.within("dispatched").until(() -> slave.store().getMaxOffsetInQueue("t", 0) == 3);
+        group.delete("t");
+        group.master().host().silent = false;
+        group.confirmDeletions();
+
+        group.failOver(slave, Optional.empty());
+    }
+
+    /** Makes each scan as slow as with very many queues, so that the next optional one is seconds away. */
+    private static void postponeScans(DefaultMessageStore store) {
+        ConsumeQueueInterface slow =
+                new ConsumeQueue("slow", 0, store.getMessageStoreConfig().getStorePathRootDir(), 20, store) {
+                    @Override
+                    public long getMaxOffsetInQueue() {
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+                        return 0;
+                    }
+                };
+        store.getConsumeQueueTable().put("slow", new ConcurrentHashMap<>(Map.of(0, slow)));
+    }
+
+    @Test
+    void aResponseThatIsOlderThanTheSlavesLogCausesNoRebuild() throws Exception {
+        begin(Set.of());
+        group.join(slave, false);
+        group.check();
+        AtomicInteger calls = new AtomicInteger();
+
+        slave.host().afterCall = () -> {
+            if (calls.incrementAndGet() == 1) {
+                group.master().fallSilent();
+                group.expire(List.of(slave));
+            }
+        };
+
+        StoreReplica.within("the next round").until(() -> calls.get() > 1);
+        group.failOver(slave, Optional.empty());
     }
 
     private void begin(Set<QueueMutant> mutants) throws Exception {

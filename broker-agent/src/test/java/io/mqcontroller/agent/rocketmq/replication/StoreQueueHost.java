@@ -42,6 +42,9 @@ final class StoreQueueHost implements QueueHost {
     /** It replicates its log, but responds to no request. */
     volatile boolean silent;
 
+    /** Delays each response to this broker, and each failure. */
+    volatile Runnable afterCall = () -> {};
+
     private DefaultMessageStore store;
 
     StoreQueueHost(Function<String, StoreQueueHost> hosts) {
@@ -63,9 +66,13 @@ final class StoreQueueHost implements QueueHost {
 
     @Override
     public RemotingCommand call(String address, RemotingCommand request) throws IOException {
-        return mutants.contains(QueueMutant.NO_COMPARISON)
-                ? unknownRequest()
-                : hosts.apply(address).respond(request);
+        try {
+            return mutants.contains(QueueMutant.NO_COMPARISON)
+                    ? unknownRequest()
+                    : hosts.apply(address).respond(request);
+        } finally {
+            afterCall.run();
+        }
     }
 
     @Override

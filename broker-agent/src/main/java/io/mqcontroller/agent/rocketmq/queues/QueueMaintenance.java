@@ -91,14 +91,26 @@ final class QueueMaintenance {
         try {
             // A plan points into the log as it is now.
             finishRebuild(() -> false);
+            QueueStorage storage = new QueueStorage(store);
+            boolean inRocksDb =
+                    storage.isRocksDb() && end < Math.max(storage.writtenUntil(), store.getReputFromOffset());
+            if (inRocksDb && end < store.getReputFromOffset()) {
+                // An entry that is still on its way would be written after the truncation.
+                dispatcher.whilePaused(queues::finishAppended);
+            }
+            try {
+                truncation.run();
+            } finally {
+                dispatcher.onTruncation(end);
+            }
+            if (inRocksDb) {
+                // RocksDB never truncates the first entry of a queue, which would point to the next message of any
+                // topic.
+                openAll();
+                dispatcher.whilePaused(() -> queues.deleteBeginningFrom(end));
+            }
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "its queues must be rebuilt before its commit log is truncated: " + e.getMessage(), e);
-        }
-        try {
-            truncation.run();
-        } finally {
-            dispatcher.onTruncation(end);
+            throw new UncheckedIOException("its queues cannot be truncated with its commit log: " + e.getMessage(), e);
         }
     }
 

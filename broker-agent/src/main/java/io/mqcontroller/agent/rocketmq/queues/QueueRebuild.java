@@ -75,12 +75,7 @@ final class QueueRebuild {
             if (in.readInt() != RebuildPlan.FORMAT) {
                 throw new IOException(plan + " has an unknown format; start the release that wrote it");
             }
-            try {
-                dispatcher.pause();
-                rebuild(in);
-            } finally {
-                dispatcher.resume();
-            }
+            dispatcher.whilePaused(() -> rebuild(in));
         }
         Files.delete(plan);
         FileSync.sync(plan.getParent());

@@ -29,6 +29,10 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
     private volatile boolean dispatchedInRecovery;
     private volatile boolean paused;
 
+    interface Change {
+        void run() throws IOException;
+    }
+
     QueueStartDispatcher(DefaultMessageStore store, StoreQueues queues, QueueHost host) {
         this.store = store;
         this.queues = queues;
@@ -101,15 +105,16 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         }
     }
 
-    /** Stops RocketMQ's dispatcher between two messages; {@link #resume} must follow. */
-    void pause() throws IOException {
+    /** Stops RocketMQ's dispatcher between two messages for the time of this change. */
+    void whilePaused(Change change) throws IOException {
         paused = true;
-        DispatcherStop.awaitEnd(store);
-        queues.finishDispatched(dispatchedEnd());
-    }
-
-    void resume() {
-        paused = false;
-        DispatcherStop.startAgain(store);
+        try {
+            DispatcherStop.awaitEnd(store);
+            queues.finishDispatched(dispatchedEnd());
+            change.run();
+        } finally {
+            paused = false;
+            DispatcherStop.startAgain(store);
+        }
     }
 }

@@ -105,6 +105,8 @@ final class StoreQueues {
         ConsumeQueueInterface queue = listed(id);
         return new QueueComparison.Own(isBatch(queue), end(queue), offset -> entry(queue, offset)
                 .map(QueueEntry::position)
+                // A recovery can leave an entry behind the end of the log, which is no newer message.
+                .filter(position -> position < store.getMaxPhyOffset())
                 .orElse(QueueState.NO_POSITION));
     }
 
@@ -200,6 +202,20 @@ final class StoreQueues {
 
     void delete(QueueId id) throws IOException {
         storage.delete(id.topic(), id.number());
+    }
+
+    /** Deletes the queues whose first unexpired message lies at or behind this position. */
+    void deleteBeginningFrom(long position) throws IOException {
+        List<QueueId> reaching = store.getConsumeQueueTable().values().stream()
+                .flatMap(topic -> topic.values().stream())
+                .filter(queue -> queue.getMaxPhysicOffset() >= position)
+                .map(queue -> new QueueId(queue.getTopic(), queue.getQueueId()))
+                .toList();
+        for (QueueId id : reaching) {
+            if (state(id).firstPosition() >= position) {
+                delete(id);
+            }
+        }
     }
 
     void append(QueueId id, QueueEntry entry, long storedAtWallMs) throws IOException {

@@ -169,6 +169,21 @@ class ReplicatedQueuesTest {
     }
 
     @Test
+    void aQueueInRocksDbLosesItsOnlyMessageWithATruncation() throws Exception {
+        group = new LifecycleGroup(folder, true, Set.of());
+        group.begin(group.newReplica(new Storage(true, 16)));
+        DefaultMessageStore store = group.master().store();
+        long end = store.getMaxPhyOffset();
+        createAndSend(Kind.SIMPLE, FIRST, 1);
+        group.check();
+
+        StoreTruncation.cut(store, end);
+
+        assertEquals(0, store.getMaxOffsetInQueue("t", 0));
+        assertEquals(1, store.getMaxOffsetInQueue("filler", 0));
+    }
+
+    @Test
     void aCorruptQueueOfTheMasterNeitherReachesNorBlocksASlave() throws Exception {
         begin(Set.of());
         createAndSend(Kind.SIMPLE, FIRST, 3);

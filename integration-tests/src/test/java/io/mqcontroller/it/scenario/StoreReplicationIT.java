@@ -53,6 +53,8 @@ class StoreReplicationIT {
         List<String> command = new ArrayList<>(List.of(
                 Checkout.java(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Drmq.logback.configurationFile=companion.logback.xml",
                 "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
                 "-Duser.home=" + folder,
                 "-Djava.io.tmpdir=" + folder,
@@ -77,8 +79,10 @@ class StoreReplicationIT {
         Path agent = Checkout.root().resolve("broker-agent/target");
         // Surefire gives its JVM one jar that names the others.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        // Protobuf comes before RocketMQ's older one: only the agent's jar has it under another name.
         String testing = Arrays.stream(own.split(":"))
-                .filter(jar -> jar.matches(".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest)[^/]*\\.jar"))
+                .filter(jar -> jar.matches(
+                        ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|protobuf-java)[^/]*\\.jar"))
                 .collect(Collectors.joining(":"));
         return String.join(
                 ":",

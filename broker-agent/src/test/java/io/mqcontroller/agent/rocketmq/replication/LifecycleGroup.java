@@ -55,6 +55,7 @@ final class LifecycleGroup implements AutoCloseable {
     private final Map<StoreReplica, Storage> storages = new HashMap<>();
     private final LifecycleModel model = new LifecycleModel();
     private final Map<String, Kind> kinds = new TreeMap<>();
+    private final Set<String> hadAttributes = new HashSet<>();
     private final List<StoreReplica> slaves = new ArrayList<>();
     /** They follow each master, but are neither checked nor elected. */
     private final List<StoreReplica> unchecked = new ArrayList<>();
@@ -139,7 +140,13 @@ final class LifecycleGroup implements AutoCloseable {
     }
 
     void create(String topic, Kind wanted) {
-        Kind kind = withRocksDb && !worksWithRocksDb(wanted) ? Kind.SIMPLE : wanted;
+        // RocketMQ's own topics never had attributes, which a slave could still have from the last life of this name.
+        boolean impossible = (withRocksDb && !worksWithRocksDb(wanted))
+                || (wanted == Kind.UNLISTED && hadAttributes.contains(topic));
+        Kind kind = impossible ? Kind.SIMPLE : wanted;
+        if (kind == Kind.BATCH || kind == Kind.COMPACTED) {
+            hadAttributes.add(topic);
+        }
         kinds.put(topic, kind);
         configure(topic, kind);
         queuesOf(topic).forEach(model::clear);

@@ -76,7 +76,7 @@ class DurableTopicsTest {
             assertEquals(group, groups.get("g"));
             assertTrue(ConfigStorage.hidesLightOffsets(broker.getConsumerOffsetManager()));
         } finally {
-            broker.shutdown();
+            UnstartedBroker.stop(broker);
         }
     }
 

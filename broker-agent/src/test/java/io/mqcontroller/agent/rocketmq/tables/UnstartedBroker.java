@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.apache.rocketmq.broker.BrokerController;
@@ -7,6 +8,7 @@ import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /** Makes a real broker with its tables, but without a message store or an open port. */
@@ -25,5 +27,15 @@ final class UnstartedBroker {
         MixAll.properties2Object(properties, broker);
         MixAll.properties2Object(properties, storeConfig);
         return new BrokerController(broker, new NettyServerConfig(), new NettyClientConfig(), storeConfig);
+    }
+
+    /** Some releases ask the message store for its configuration while they stop. */
+    static void stop(BrokerController broker) {
+        broker.setMessageStore((MessageStore) Proxy.newProxyInstance(
+                MessageStore.class.getClassLoader(),
+                new Class<?>[] {MessageStore.class},
+                (store, method, arguments) ->
+                        method.getName().equals("getMessageStoreConfig") ? broker.getMessageStoreConfig() : null));
+        broker.shutdown();
     }
 }

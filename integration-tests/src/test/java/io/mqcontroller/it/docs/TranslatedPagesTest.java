@@ -25,8 +25,8 @@ class TranslatedPagesTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /** The pages that must have a translation, beside all runbooks. */
-    private static final Set<String> OTHERS =
-            Set.of("concepts.md", "guarantees.md", "install.md", "security.md", "upgrade.md");
+    private static final Set<String> OTHERS = Set.of(
+            "brokers.md", "concepts.md", "guarantees.md", "install.md", "maintenance.md", "security.md", "upgrade.md");
 
     @Test
     void eachOfThesePagesExistsInBothLanguages() throws IOException {

@@ -106,10 +106,11 @@ public final class Companion implements AutoCloseable {
             while (true) {
                 try {
                     keepTold();
-                    log.warn("the process beside this broker has ended; another one follows", null);
+                    log.warn("the companion has exited; starting a new one", null);
                 } catch (IOException | RuntimeException e) {
                     log.warn(
-                            "the process beside this broker can't be used: should the broker be killed, its lease is waited out",
+                            "the companion is unavailable; if the broker is killed, the failover waits for its"
+                                    + " lease to expire",
                             e);
                 }
                 // It may run still, and would take the end of its pipe for the broker's.
@@ -224,7 +225,7 @@ public final class Companion implements AutoCloseable {
             try {
                 Files.deleteIfExists(memory);
             } catch (IOException e) {
-                log.warn(memory + " is left behind", e);
+                log.warn(memory + " could not be deleted", e);
             }
         }
     }

@@ -78,7 +78,7 @@ public final class StandstillWatch implements Runnable {
                 if (pulse.revokedEpoch() < master.masterEpoch() && report.isReplaceable()) {
                     pulse.revoke(master.masterEpoch());
                     log.accept("broker " + master.brokerId() + " of " + master.brokerName() + ", master under epoch "
-                            + master.masterEpoch() + ", stands still, and has lost its permit to write");
+                            + master.masterEpoch() + ", is hung; its write permit is revoked");
                     whenReplaced.accept(master);
                 }
                 if (pulse.revokedEpoch() < master.masterEpoch()) {
@@ -90,7 +90,7 @@ public final class StandstillWatch implements Runnable {
             }
             log.accept(report.successor()
                     .map(address -> "master is " + address + " now, after " + Clock.msSince(beganNanos) + " ms")
-                    .orElse("the broker goes on"));
+                    .orElse("the broker has resumed"));
             if (master.killFrozen() && pulse.beats() == beats) {
                 kill();
             }
@@ -102,7 +102,7 @@ public final class StandstillWatch implements Runnable {
         if (broker.pid() == 1) {
             log.accept(AgentConfig.UNKILLABLE);
         } else {
-            log.accept("kills the broker, because killFrozenBroker is true");
+            log.accept("killing the broker, because killFrozenBroker is true");
             broker.destroyForcibly();
         }
     }

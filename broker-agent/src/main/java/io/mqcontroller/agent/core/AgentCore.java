@@ -230,7 +230,7 @@ public final class AgentCore {
     private void onPermitRevoked(int masterEpoch) {
         if (shared.isMaster() && shared.roleEpoch <= masterEpoch) {
             shared.resignedEpoch = shared.roleEpoch;
-            roles.leaveRole("stood still, and lost its permit under epoch " + masterEpoch);
+            roles.leaveRole("was hung, and lost its write permit under epoch " + masterEpoch);
             heartbeats.soon();
         }
     }
@@ -332,7 +332,7 @@ public final class AgentCore {
             keeper.onRefused(sent.number(), answer);
         }
         if (answer.reason() == ControllerAnswer.Reason.NOT_LEADER) {
-            search.moveTo(answer.leaderAddress(), "it does not lead any more");
+            search.moveTo(answer.leaderAddress(), "it is no longer the leader");
             forgetRequests();
             return;
         }

@@ -73,12 +73,12 @@ final class HandOver implements AgentTask {
     /** Why the hand-over is impossible, or has become so; empty: it is possible. */
     private Optional<String> obstacle() {
         if (order.to() == shared.brokerId || !keeper.confirmed().members().contains(order.to())) {
-            return Optional.of("NOT_IN_SYNC: replica " + order.to() + " is not among the others of the SyncStateSet "
-                    + keeper.confirmed());
+            return Optional.of(
+                    "NOT_IN_SYNC: replica " + order.to() + " is not a slave in the SyncStateSet " + keeper.confirmed());
         }
         Optional<SlaveProgress> target = target();
         if (target.isEmpty() || !target.get().connected() || target.get().learner()) {
-            return Optional.of("NOT_CONNECTED: replica " + order.to() + " does not copy from the master now");
+            return Optional.of("NOT_CONNECTED: replica " + order.to() + " is not replicating from the master");
         }
         return Optional.empty();
     }
@@ -165,7 +165,7 @@ final class HandOver implements AgentTask {
             phase = Phase.NONE;
         } else if (phase == Phase.PAUSING || phase == Phase.CATCHING_UP || phase == Phase.ANSWERING) {
             if (!shared.isMaster() || shared.roleEpoch != epoch || shared.stopping) {
-                giveUp("OVERTAKEN: the master has lost its role or stops");
+                giveUp("OVERTAKEN: the master has lost its role or is stopping");
             } else if (obstacle().isPresent()) {
                 giveUp(obstacle().get());
             } else if (phase != Phase.ANSWERING && shared.nowMs >= beganMs + order.limitMs()) {

@@ -38,7 +38,7 @@ final class LeaderAbsence implements AgentTask {
         } else if (shared.nowMs >= dueMs) {
             dueMs = shared.nowMs + AGAIN_AFTER_MS;
             reported = "no leader of the controllers found for " + (shared.nowMs - sinceMs) / 1_000 + " s: "
-                    + outcomes() + "; are these the controllers, and do most of them run?";
+                    + outcomes() + "; check controllerAddr, and that a majority of the controllers is running";
             shared.complain(reported);
         }
     }
@@ -54,7 +54,7 @@ final class LeaderAbsence implements AgentTask {
 
     private String outcomes() {
         return search.outcomes().isEmpty()
-                ? "controllerAddr stands for no address"
+                ? "controllerAddr resolves to no address"
                 : search.outcomes().entrySet().stream()
                         .map(tried -> tried.getKey() + " " + tried.getValue())
                         .collect(Collectors.joining(", "));

@@ -171,7 +171,7 @@ final class Registration implements AgentTask {
             dueMs = shared.nowMs;
         } else if (answer.reason() != ControllerAnswer.Reason.OVERLOADED
                 && answer.reason() != ControllerAnswer.Reason.UNKNOWN_OUTCOME) {
-            shared.complain("the controllers refuse this broker (" + answer.reason() + "): " + answer.message());
+            shared.complain("the controllers reject this broker (" + answer.reason() + "): " + answer.message());
         }
     }
 

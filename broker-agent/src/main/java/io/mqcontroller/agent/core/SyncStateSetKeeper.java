@@ -175,9 +175,9 @@ final class SyncStateSetKeeper implements AgentTask {
         if (watch.hasOtherData() && !known) {
             shared.actions.note(
                     Kind.SYNC_STATE_SET,
-                    "replica " + slave.brokerId() + " has a log up to " + slave.ackOffset() + ", this master's ends at "
-                            + maxOffset
-                            + ": its data is another one, and it stays out of the SyncStateSet. Start it with"
+                    "replica " + slave.brokerId() + " has a log up to " + slave.ackOffset()
+                            + ", but this master's ends at " + maxOffset
+                            + ": the commit logs have diverged, so it stays out of the SyncStateSet. Start it with"
                             + " the agent, or see the runbook rebuild-replica");
         }
     }

@@ -107,10 +107,10 @@ final class WriteFencing implements AgentTask {
             return "the agent stops";
         }
         if (shared.nowMs < promises.untilMs()) {
-            return "it has promised a peer to keep still";
+            return "it has promised a peer not to accept writes";
         }
         return shared.settings.leaseMode() == LeaseMode.STRICT
-                ? "no lease of the controllers"
-                : "no lease of the controllers, and not all of " + keeper.acking() + " confirm";
+                ? "no lease from the controllers"
+                : "no lease from the controllers, and not all of " + keeper.acking() + " confirm";
     }
 }

@@ -240,7 +240,7 @@ final class AgentAssembly {
                 forwarding.beginSwitchover();
             }
         } catch (IOException e) {
-            new BrokerLog().warn("the process beside the last broker with this store has kept its port", e);
+            new BrokerLog().warn("the companion of the previous broker on this store still holds its port", e);
         }
     }
 

@@ -87,8 +87,8 @@ final class BrokerLauncher {
     private static void start(AgentBrokerController broker, Optional<ProxyInProcess> proxy, Optional<Path> proxyFile)
             throws Exception {
         if (!broker.initialize()) {
-            throw new StartFailure("the broker could not be initialized; store.log and broker.log below "
-                    + Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs") + " tell why");
+            throw new StartFailure("the broker could not be initialized; see store.log and broker.log in "
+                    + Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs"));
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "mqbroker-shutdown"));
         broker.start();

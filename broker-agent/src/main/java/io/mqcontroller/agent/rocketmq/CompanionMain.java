@@ -149,7 +149,7 @@ public final class CompanionMain {
             return Optional.of(PortForwarder.open(new InetSocketAddress(port.host(), port.number())));
         } catch (IOException taken) {
             if (first) {
-                say("clients are passed on as soon as port " + port.number() + " is free: " + taken.getMessage());
+                say("clients are forwarded as soon as port " + port.number() + " is free: " + taken.getMessage());
             }
             return Optional.empty();
         }

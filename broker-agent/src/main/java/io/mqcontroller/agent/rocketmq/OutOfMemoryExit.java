@@ -17,7 +17,7 @@ final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler {
         System.err.print("Exception in thread \"" + thread.getName() + "\" ");
         cause.printStackTrace(System.err);
         if (cause instanceof OutOfMemoryError && isWanted()) {
-            System.err.println("mqbroker: ends for want of memory: " + cause.getMessage());
+            System.err.println("mqbroker: exiting because it is out of memory: " + cause.getMessage());
             // As after a kill: an orderly stop needs threads and memory.
             Runtime.getRuntime().halt(EXIT_CODE);
         }

@@ -27,7 +27,8 @@ final class ProxyInProcess {
             return new ProxyInProcess(Class.forName(STARTUP).getMethod("main", String[].class));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(
-                    "--enable-proxy needs rocketmq-proxy-VERSION.jar in the lib folder of RocketMQ's installation", e);
+                    "--enable-proxy needs rocketmq-proxy-VERSION.jar in the lib directory of RocketMQ's installation",
+                    e);
         }
     }
 

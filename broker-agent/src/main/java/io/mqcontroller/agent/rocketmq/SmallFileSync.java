@@ -32,7 +32,7 @@ final class SmallFileSync {
         } catch (IOException e) {
             // Once, not each second: the disk may be full for hours.
             if (!failing) {
-                new BrokerLog().warn("small files of the store can't be copied; a power cut may damage them", e);
+                new BrokerLog().warn("cannot back up the store's metadata files; a power failure may corrupt them", e);
             }
             failing = true;
         }

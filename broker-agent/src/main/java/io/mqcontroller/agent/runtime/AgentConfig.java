@@ -55,7 +55,8 @@ public record AgentConfig(
 
     /** Linux drops a SIGKILL for process 1 that comes from inside its PID namespace, as the companion's does. */
     public static final String UNKILLABLE =
-            "killFrozenBroker has no effect: the broker is process 1 of its container, which can't be killed from inside; run"
+            "killFrozenBroker has no effect: the broker is process 1 of its container, which cannot"
+                    + " be killed from inside; run"
                     + " the container with an init process (docker run --init, init: true in Compose, shareProcessNamespace: true"
                     + " in Kubernetes)";
 
@@ -93,7 +94,7 @@ public record AgentConfig(
         List<String> notices = new ArrayList<>();
         if (heartbeatMs > mostMs) {
             notices.add("brokerHeartbeatInterval is " + mostMs + " ms, not " + heartbeatMs
-                    + " ms: three heartbeats fit into masterLeaseMillis and controllerHeartBeatTimeoutMills");
+                    + " ms: three heartbeats must fit into masterLeaseMillis and controllerHeartBeatTimeoutMills");
             heartbeatMs = reader.use("brokerHeartbeatInterval", mostMs);
         }
         int priority =
@@ -199,14 +200,14 @@ public record AgentConfig(
             } catch (NumberFormatException notANumber) {
                 // The error is reported below, with the values that would be right.
             }
-            mistake(key + " is a whole number from " + least + " to " + most + ", not \"" + text + "\"");
+            mistake(key + " must be a whole number from " + least + " to " + most + ", not \"" + text + "\"");
             return byDefault;
         }
 
         boolean bool(String key, boolean byDefault) {
             String text = text(key).toLowerCase(Locale.ROOT);
             if (!text.isEmpty() && !text.equals("true") && !text.equals("false")) {
-                mistake(key + " is true or false, not \"" + text + "\"");
+                mistake(key + " must be true or false, not \"" + text + "\"");
             }
             return use(key, text.isEmpty() ? byDefault : text.equals("true"));
         }
@@ -220,7 +221,7 @@ public record AgentConfig(
                     return mode;
                 }
             }
-            mistake("masterLeaseMode is safe, available or strict, not \"" + text + "\"");
+            mistake("masterLeaseMode must be safe, available or strict, not \"" + text + "\"");
             return LeaseMode.SAFE;
         }
 
@@ -231,7 +232,7 @@ public record AgentConfig(
                 return List.of();
             }
             if (!Files.isExecutable(Path.of(words.get(0)))) {
-                mistake(key + " is a program that can be run, with its path; not \"" + words.get(0) + "\"");
+                mistake(key + " must be the path of an executable program, not \"" + words.get(0) + "\"");
             }
             return words;
         }
@@ -240,7 +241,7 @@ public record AgentConfig(
         String ipv4(String key) {
             String text = text(key);
             if (!text.isEmpty() && !text.matches(IPV4)) {
-                mistake(key + " is an IPv4 address such as 10.0.0.100, not \"" + text + "\"");
+                mistake(key + " must be an IPv4 address such as 10.0.0.100, not \"" + text + "\"");
             }
             return use(key, text);
         }
@@ -249,7 +250,7 @@ public record AgentConfig(
         String name(String key) {
             String text = text(key);
             if (!text.matches("[A-Za-z0-9._-]{0,64}")) {
-                mistake(key + " is a name of up to 64 letters, digits, dots, dashes and underscores, not \"" + text
+                mistake(key + " must be a name of up to 64 letters, digits, dots, dashes and underscores, not \"" + text
                         + "\"");
             }
             return use(key, text);
@@ -262,7 +263,8 @@ public record AgentConfig(
             }
             for (String address : addresses) {
                 if (HostPort.parse(address).isEmpty()) {
-                    mistake(key + " is host:port of each controller, separated by semicolons; not \"" + address + "\"");
+                    mistake(key + " must be the host:port of each controller, separated by semicolons, not \"" + address
+                            + "\"");
                 }
             }
             use(key, String.join(";", addresses));

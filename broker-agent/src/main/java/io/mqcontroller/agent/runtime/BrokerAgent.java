@@ -221,7 +221,7 @@ public final class BrokerAgent {
             } catch (Throwable e) {
                 // A core that has failed half-way can't be trusted with a permit; what was granted runs out by itself.
                 executor.fenceForGood();
-                listener.warn("the agent failed; the broker is fenced until it is started again", e);
+                listener.warn("the agent failed; the broker is fenced until it is restarted", e);
                 return;
             }
         }

@@ -94,9 +94,9 @@ final class ControllerLink implements AutoCloseable {
         public void received(ServerFrame frame) {
             if (frame.getRequestId() == ControllerConnection.PROOF) {
                 if (frame.getStatus().getCode() != StatusCode.OK) {
-                    complaints.accept("controller " + node + " does not know this broker by"
-                            + " innerClientAuthenticationCredentials: "
-                            + frame.getStatus().getMessage());
+                    complaints.accept(
+                            "controller " + node + " rejects this broker's innerClientAuthenticationCredentials: "
+                                    + frame.getStatus().getMessage());
                 }
             } else if (frame.getRequestId() != 0) {
                 ControllerCodec.comparisonOrder(frame).ifPresent(replica::compareLog);

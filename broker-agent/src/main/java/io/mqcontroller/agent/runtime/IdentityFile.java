@@ -73,7 +73,7 @@ final class IdentityFile {
             // The error is reported below, with what would be right.
         }
         throw new IOException(path + " does not hold cluster#brokerName#brokerId" + (parts == 4 ? "#checkCode" : "")
-                + "; put it right, or remove it to get a new id");
+                + "; correct it, or remove it to get a new id");
     }
 
     private void backUp() throws IOException {

@@ -42,9 +42,9 @@ public final class OutsideCommand {
             process.getOutputStream().close();
             if (!process.waitFor(LIMIT_MS, TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                complaints.accept(name + " was ended after " + LIMIT_MS + " ms: " + command);
+                complaints.accept(name + " was killed after " + LIMIT_MS + " ms: " + command);
             } else if (process.exitValue() != 0) {
-                complaints.accept(name + " ended with exit code " + process.exitValue() + ": " + command);
+                complaints.accept(name + " exited with code " + process.exitValue() + ": " + command);
             } else {
                 return true;
             }

@@ -75,7 +75,7 @@ final class PeerQuestions {
                     + ", not " + request.getGroup().getBrokerName()));
         }
         if (waiting.size() >= MAX_WAITING) {
-            return CompletableFuture.failedFuture(new TimeoutException("too many questions wait"));
+            return CompletableFuture.failedFuture(new TimeoutException("too many requests are pending"));
         }
         long number = numbers.incrementAndGet();
         CompletableFuture<byte[]> answer = new CompletableFuture<>();

@@ -36,6 +36,6 @@ final class StoreProbe implements Runnable {
     /** Why this replica should not be master; empty: no reason. */
     String unfit() {
         boolean hangs = running && System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(HANGS_AFTER_MS);
-        return hangs ? "the store does not answer" : unfit;
+        return hangs ? "the store is not responding" : unfit;
     }
 }

@@ -31,7 +31,7 @@ public final class VirtualIpSetup {
                 .ifPresent(errors::add);
         String bound = value(conf, "bindAddress");
         if (!bound.isEmpty() && !isWildcard(bound)) {
-            errors.add("masterAddress can't be used with bindAddress=" + bound + ": the broker must listen on both "
+            errors.add("masterAddress cannot be used with bindAddress=" + bound + ": the broker must listen on both "
                     + virtualIp + " and its own address; remove bindAddress or set it to 0.0.0.0");
         }
         if (value(conf, "brokerIP1").equals(virtualIp)) {

@@ -60,9 +60,9 @@ public final class StoreCheck {
         check.epochs();
         NEEDED_TABLES.forEach(name -> check.table(name, true));
         OTHER_TABLES.forEach(name -> check.table(name, false));
-        check.checkpoint(store.root().resolve("checkpoint"), "what the log holds is read again from its beginning");
+        check.checkpoint(store.root().resolve("checkpoint"), "the commit log is read again from its beginning");
         check.checkpoint(
-                store.config().resolve("timercheck"), "timed messages that the log still holds may come a second time");
+                store.config().resolve("timercheck"), "timed messages that the log still holds may be delivered again");
         return List.copyOf(check.findings);
     }
 
@@ -82,7 +82,7 @@ public final class StoreCheck {
         }
         boolean hasLog = store.commitLogs().stream()
                 .anyMatch(folder -> filesIn(folder).stream().anyMatch(file -> length(file) > 0));
-        String cause = "is a log of RocketMQ's DLedger mode, which can't be read in controller mode; ";
+        String cause = "is a log of RocketMQ's DLedger mode, which cannot be read in controller mode; ";
         if (!hasLog) {
             refuse(
                     dledger.get(),
@@ -103,15 +103,17 @@ public final class StoreCheck {
     }
 
     private String otherKey(Path file) {
-        return "is " + length(file) + " bytes long, as all files of this commit log, and mappedFileSizeCommitLog is "
-                + store.commitLogFileBytes() + "; write mappedFileSizeCommitLog=" + length(file)
-                + " into the broker's configuration";
+        return "is " + length(file) + " bytes long, like all files of this commit log, but mappedFileSizeCommitLog is "
+                + store.commitLogFileBytes() + "; set mappedFileSizeCommitLog=" + length(file)
+                + " in the broker's configuration";
     }
 
     private String noWholeFile(Path file) {
-        return "is " + length(file) + " bytes long and no whole file of the commit log, where each has "
-                + store.commitLogFileBytes() + " (mappedFileSizeCommitLog); move it away if it does not belong there,"
-                + " else take it from a backup, or, if another replica is master, rebuild this one (runbook rebuild-replica)";
+        return "is " + length(file) + " bytes long, but each commit log file must have "
+                + store.commitLogFileBytes()
+                + " (mappedFileSizeCommitLog); move it away if it does not belong there; otherwise"
+                + " restore it from a backup, or, if another replica is master, rebuild this one (runbook"
+                + " rebuild-replica)";
     }
 
     private void consumeQueues() {
@@ -123,7 +125,7 @@ public final class StoreCheck {
                     refuse(
                             wrong.get(),
                             "is " + length(wrong.get()) + " bytes long, and mappedFileSizeConsumeQueue is " + expected
-                                    + "; write the length that the files have into the broker's configuration");
+                                    + "; set that key to the length of the files in the broker's configuration");
                     return;
                 }
             }
@@ -153,7 +155,7 @@ public final class StoreCheck {
                 store.epochs(),
                 SmallFile.EPOCHS,
                 hasMessages(),
-                "if another replica is master, rebuild this one (runbook rebuild-replica); else move the file away");
+                "if another replica is master, rebuild this one (runbook rebuild-replica); otherwise move the file away");
     }
 
     private void table(String name, boolean needed) {
@@ -162,7 +164,7 @@ public final class StoreCheck {
                 file,
                 SmallFile.TABLE,
                 needed && !wasNeverWhole(file),
-                "put the file of another replica in its place, or move it away if the broker returns as a slave, which"
+                "replace it with the file of another replica, or move it away if the broker returns as a slave, which"
                         + " gets its master's");
     }
 
@@ -191,7 +193,7 @@ public final class StoreCheck {
 
     private void checkpoint(Path file, String consequence) {
         if (Files.isRegularFile(file) && !SmallFile.CHECKPOINT.isWhole(read(file))) {
-            add(file, Remedy.BEGIN_ANEW, "is damaged and begins anew: " + consequence);
+            add(file, Remedy.BEGIN_ANEW, "is corrupt and is reset: " + consequence);
         }
     }
 
@@ -212,21 +214,21 @@ public final class StoreCheck {
             add(
                     file,
                     Remedy.TAKE_COPY,
-                    "is damaged; " + SyncedCopies.copyOf(file).getFileName() + " takes its place");
+                    "is corrupt; " + SyncedCopies.copyOf(file).getFileName() + " takes its place");
             return;
         }
         if (backedUp && kind.isWhole(read(backup))) {
             if (there) {
-                add(file, Remedy.TAKE_BACKUP, "is damaged; " + backup.getFileName() + " takes its place");
+                add(file, Remedy.TAKE_BACKUP, "is corrupt; " + backup.getFileName() + " takes its place");
             }
             return;
         }
         Remedy remedy = needed ? Remedy.REFUSE : Remedy.BEGIN_ANEW;
-        String then = needed ? wayOut : "RocketMQ begins a new one";
+        String then = needed ? wayOut : "RocketMQ creates a new one";
         if (there) {
-            add(file, remedy, (backedUp ? "and its backup are damaged; " : "is damaged, without a backup; ") + then);
+            add(file, remedy, (backedUp ? "and its backup are corrupt; " : "is corrupt and has no backup; ") + then);
         } else if (backup.toFile().length() > 0) {
-            add(backup, remedy, "is damaged, and the file that it is the backup of is missing; " + then);
+            add(backup, remedy, "is a corrupt backup, and the original file is missing; " + then);
         }
     }
 
@@ -267,6 +269,6 @@ public final class StoreCheck {
     }
 
     private static UncheckedIOException unreadable(Path path, IOException cause) {
-        return new UncheckedIOException(path + " can't be read: " + cause, cause);
+        return new UncheckedIOException(path + " cannot be read: " + cause, cause);
     }
 }

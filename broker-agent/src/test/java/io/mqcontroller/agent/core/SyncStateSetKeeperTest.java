@@ -133,7 +133,7 @@ class SyncStateSetKeeperTest {
         agent.lease(2_000);
         agent.slaves = List.of(slave(2, 100));
         agent.tick();
-        agent.unfit = "its store can't be written";
+        agent.unfit = "its store cannot be written";
         agent.slaves = List.of(gone(2));
         for (int i = 0; i < 15; i++) {
             agent.after(100);

@@ -164,10 +164,10 @@ class AgentConfigTest {
                                 "masterLeaseMillis", "3"))));
         assertEquals(
                 """
-                controllerAddr is host:port of each controller, separated by semicolons; not "h1"
-                masterLeaseMillis is a whole number from 300 to 60000, not "3"
-                asyncLearner is true or false, not "yes"
-                masterLeaseMode is safe, available or strict, not "brave\"""",
+                controllerAddr must be the host:port of each controller, separated by semicolons, not "h1"
+                masterLeaseMillis must be a whole number from 300 to 60000, not "3"
+                asyncLearner must be true or false, not "yes"
+                masterLeaseMode must be safe, available or strict, not "brave\"""",
                 refused.getMessage());
     }
 

@@ -76,7 +76,7 @@ class StoreCheckTest {
     void filesOfAnotherLengthAreRefusedWithTheKeyThatTellsIt() throws IOException {
         file("commitlog/00000000000000000000", 8192);
         file("commitlog/00000000000000004096", 8192);
-        assertRefused("commitlog/00000000000000000000", "write mappedFileSizeCommitLog=8192");
+        assertRefused("commitlog/00000000000000000000", "set mappedFileSizeCommitLog=8192");
     }
 
     @Test
@@ -84,7 +84,7 @@ class StoreCheckTest {
         file("commitlog/00000000000000008192", 0);
         assertEquals(List.of(), StoreCheck.findings(store));
         file("commitlog/00000000000000000000", 100);
-        assertRefused("commitlog/00000000000000000000", "no whole file of the commit log");
+        assertRefused("commitlog/00000000000000000000", "but each commit log file must have");
     }
 
     @Test
@@ -139,7 +139,7 @@ class StoreCheckTest {
         Files.setLastModifiedTime(
                 root.resolve("epochFileCheckpoint.synced"),
                 FileTime.from(Instant.now().minus(Duration.ofHours(1))));
-        assertRefused("epochFileCheckpoint", "damaged");
+        assertRefused("epochFileCheckpoint", "corrupt");
     }
 
     @Test
@@ -148,7 +148,7 @@ class StoreCheckTest {
             String whole = Files.readString(root.resolve(name));
             write(name, whole.substring(0, 5));
             write("config/timermetrics", "{");
-            assertRefused(name, "damaged");
+            assertRefused(name, "corrupt");
             StoreRepair.repair(StoreCheck.findings(store));
             assertEquals("{", Files.readString(root.resolve("config/timermetrics")));
             write(name, whole);

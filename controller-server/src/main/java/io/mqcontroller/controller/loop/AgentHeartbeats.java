@@ -128,7 +128,7 @@ final class AgentHeartbeats {
             return refused(
                     Refusal.BAD_REQUEST,
                     "an address must have 1 to " + Limits.MAX_TEXT_LENGTH
-                            + " characters, the one for copies may be empty");
+                            + " characters; only the replication address may be empty");
         }
         Optional<Reply.Refused<LeaseAnswer>> foreign = identities.check(heartbeat, group.get());
         if (foreign.isPresent()) {
@@ -141,7 +141,7 @@ final class AgentHeartbeats {
                     identities.taken(new Claimant(new ReplicaKey(key, heartbeat.id()), heartbeat.address())));
         }
         if (result == HeartbeatResult.TABLE_FULL) {
-            return refused(Refusal.OVERLOADED, "too many replicas are remembered already");
+            return refused(Refusal.OVERLOADED, "the controller is already tracking the maximum number of replicas");
         }
         leases.onRegisteredFor(key, heartbeat.id(), heartbeat.registeredMs());
         noteMissedMaster(heartbeat, group.get());

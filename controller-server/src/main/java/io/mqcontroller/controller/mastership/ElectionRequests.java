@@ -111,8 +111,7 @@ public final class ElectionRequests {
                 request,
                 Refusal.NO_ELIGIBLE_REPLICA,
                 why.isEmpty()
-                        ? group.key()
-                                + " has never had a master; its first election is for a registered replica to ask for"
+                        ? group.key() + " has never had a master; a registered replica must request its first election"
                         : why);
     }
 

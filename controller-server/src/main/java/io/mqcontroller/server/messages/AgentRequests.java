@@ -245,7 +245,7 @@ public final class AgentRequests {
                     request.getDrained());
         }
         if (request.hasGroup() || request.getBrokerId() != 0) {
-            throw new BadRequestException("either machine, or group and broker_id");
+            throw new BadRequestException("specify either machine, or group and broker_id");
         }
         return new Drain(
                 Optional.empty(), Optional.empty(), text("machine", request.getMachine()), request.getDrained());
@@ -300,7 +300,7 @@ public final class AgentRequests {
 
     private static BrokerId id(String field, long id) throws BadRequestException {
         if (id < 1) {
-            throw new BadRequestException(field + " must be an id from 1 on");
+            throw new BadRequestException(field + " must be an id of 1 or higher");
         }
         return new BrokerId(id);
     }
@@ -317,7 +317,7 @@ public final class AgentRequests {
                 || text.length() > Limits.MAX_TEXT_LENGTH
                 || text.chars().anyMatch(Character::isISOControl)) {
             throw new BadRequestException(field + " must have 1 to " + Limits.MAX_TEXT_LENGTH
-                    + " characters, no control characters, and not only blanks");
+                    + " characters, no control characters, and not only whitespace");
         }
         return text;
     }

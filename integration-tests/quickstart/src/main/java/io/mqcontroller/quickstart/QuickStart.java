@@ -45,7 +45,7 @@ public final class QuickStart {
     private boolean run() throws InterruptedException {
         timeline.say(
                 "starting 3 controllers, a name server and 2 Apache RocketMQ %s brokers%s (all-ack)",
-                Checkout.NEWEST_RELEASE, agents ? " with our agent" : "");
+                Checkout.NEWEST_RELEASE, agents ? " with the agent" : "");
         try (TestCluster cluster = TestCluster.of("quickstart")
                 .kind(ControllerKind.OURS)
                 .agents(agents ? 2 : 0)
@@ -103,7 +103,7 @@ public final class QuickStart {
         if (!agents || fault == Fault.FROZEN) {
             timeline.line(
                     "        the producer waits for its next route refresh, up to 30 s%s",
-                    agents ? "" : "; with --agent it need not");
+                    agents ? "" : "; --agent avoids this wait");
         }
         failover.awaitWritable(() -> sends(producer), 90);
         timeline.after(failover.writableMs(), "the first message sent after the fault is acknowledged");
@@ -111,7 +111,7 @@ public final class QuickStart {
         GroupView healed = failover.heal(120);
         timeline.say(
                 "the old master %s: slave and in the SyncStateSet after %d ms",
-                fault == Fault.FROZEN ? "was resumed (SIGCONT)" : "was started again", failover.backInSetMs());
+                fault == Fault.FROZEN ? "was resumed (SIGCONT)" : "was restarted", failover.backInSetMs());
         showGroup(cluster, healed);
     }
 
@@ -135,7 +135,7 @@ public final class QuickStart {
 
     private void showGroup(TestCluster cluster, GroupView view) {
         timeline.say(
-                "group %s: master is broker %d, masterEpoch %d, SyncStateSet %s; controller %s leads",
+                "group %s: master is broker %d, masterEpoch %d, SyncStateSet %s; the leader is controller %s",
                 TestCluster.GROUP,
                 view.master().orElseThrow(),
                 view.masterEpoch(),
@@ -165,7 +165,7 @@ public final class QuickStart {
                         controller.address(),
                         controller.process().pid(),
                         controller.httpPort()));
-        timeline.line("Look around:");
+        timeline.line("Explore the cluster:");
         timeline.line("  in a browser: http://127.0.0.1:%d/", node.httpPort());
         String mqctl = Product.underTest().mqctl() + " --endpoints " + node.address();
         timeline.line("  %s status", mqctl);

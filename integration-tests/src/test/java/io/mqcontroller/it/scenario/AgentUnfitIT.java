@@ -101,7 +101,7 @@ class AgentUnfitIT extends NetworkScenario {
                     "another master",
                     30,
                     view -> view.master().isPresent() && !view.isMaster(odd.id().orElseThrow()));
-            awaitSaysUnfit("its store can't be written");
+            awaitSaysUnfit("its store cannot be written");
             Broker successor = cluster.broker(elected.master().getAsLong());
             sides.awaitMore(successor, 50);
 

@@ -110,7 +110,7 @@ class BrokerPowerIT {
             List<ProcessHandle> processes = master.processes();
             try (DirectLoad load = DirectLoad.start(cluster)) {
                 disks.fail(master.store());
-                cluster.await("it has noticed", 30, () -> master.hasLogged("its store can't be written"));
+                cluster.await("it has noticed", 30, () -> master.hasLogged("its store cannot be written"));
                 long noticedMs = System.currentTimeMillis();
                 List<Send> later = cluster.await(
                         "more sends are answered",

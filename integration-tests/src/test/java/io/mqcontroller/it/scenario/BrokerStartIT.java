@@ -40,7 +40,7 @@ class BrokerStartIT {
             }
             Path config = Files.createDirectories(broker.store().resolve("config"));
             Files.writeString(config.resolve("topics.json"), "{");
-            assertRefused(broker, "mappedFileSizeCommitLog=1048576", "topics.json is damaged");
+            assertRefused(broker, "mappedFileSizeCommitLog=1048576", "topics.json is corrupt");
         }
     }
 
@@ -79,7 +79,7 @@ class BrokerStartIT {
             cluster.awaitAllInSync();
             assertEquals(id, slave.id().orElseThrow());
             for (Path file : damaged) {
-                assertTrue(slave.hasLogged("agent: " + file + " is damaged; "), cluster.describe());
+                assertTrue(slave.hasLogged("agent: " + file + " is corrupt; "), cluster.describe());
             }
         }
     }

@@ -112,8 +112,8 @@ class LauncherIT {
         assertEquals(2, process.awaitExit(30), () -> process.tail(20));
         Files.delete(jars);
         String output = String.join("\n", process.lines());
-        for (String part :
-                List.of("enableControllerMode", "controllerAddr", "masterLeaseMillis", "masterLeaseMode is safe")) {
+        for (String part : List.of(
+                "enableControllerMode", "controllerAddr", "masterLeaseMillis", "masterLeaseMode must be safe")) {
             assertTrue(output.contains(part), () -> part + " is not in:\n" + output);
         }
     }
@@ -238,7 +238,7 @@ class LauncherIT {
                     launcher,
                     "ROCKETMQ_HOME",
                     folder.toString(),
-                    "ROCKETMQ_HOME=" + folder + " is no installation of it");
+                    "ROCKETMQ_HOME=" + folder + " is not a RocketMQ installation");
         }
     }
 

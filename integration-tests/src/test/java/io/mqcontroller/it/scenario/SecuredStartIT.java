@@ -94,7 +94,7 @@ class SecuredStartIT {
         String sent = admin.withTls(files.resolve("operator-admin/tls.properties"))
                 .run("sendMessage", "-t", "secured", "-p", "hello");
         assertTrue(sent.contains("SEND_OK"), sent);
-        assertFalse(slave.hasLogged("does not know this broker"), slave::describe);
+        assertFalse(slave.hasLogged("rejects this broker's"), slave::describe);
     }
 
     private void writeFiles() {

@@ -142,7 +142,7 @@ class BrokerConfTest {
         assertNull(
                 read(conf).properties().getProperty("mappedFileSizeCommitLog"),
                 "the files of other replicas are not so long");
-        assertTrue(read(conf).notices().get(0).contains("does not count"));
+        assertTrue(read(conf).notices().get(0).contains("is ignored"));
 
         logFile(4096);
         assertEquals("4096", read(conf).properties().getProperty("mappedFileSizeCommitLog"));

@@ -78,7 +78,7 @@ final class LogReceiver {
         if (term == previous.term()) {
             if (log.chainAt(index) != previousChain) {
                 throw new LogDamagedException("the entry " + previous
-                        + " stands behind another past here than on the leader: one of the two logs is damaged");
+                        + " follows other entries here than on the leader: one of the two Raft logs is corrupt");
             }
             return Optional.empty();
         }

@@ -60,7 +60,7 @@ final class Member {
         this.commitIndex = Math.max(hard.commitIndex(), appliedIndex);
         if (commitIndex > log.lastIndex()) {
             throw new LogDamagedException("entries up to " + commitIndex
-                    + " were committed, but the stored log ends at " + log.last() + ": what was durable is lost");
+                    + " were committed, but the stored log ends at " + log.last() + ": durable entries were lost");
         }
     }
 
@@ -98,7 +98,7 @@ final class Member {
         for (Entry entry : entries) {
             if (entry.index() != log.lastIndex() + 1 || !entry.isIntactAfter(log.lastChain())) {
                 throw new LogDamagedException(
-                        "the stored entry " + entry.position() + " does not stand behind " + log.last());
+                        "the stored entry " + entry.position() + " does not follow " + log.last());
             }
             log.append(entry);
         }

@@ -98,8 +98,8 @@ final class RocksDatabase implements AutoCloseable {
             RocksDB.loadLibrary();
         } catch (IOException | RuntimeException | UnsatisfiedLinkError failed) {
             throw new IOException(
-                    "RocksDB's native code could not be loaded from " + to + " (is running code forbidden there?): "
-                            + failed.getMessage(),
+                    "RocksDB's native code could not be loaded from " + to
+                            + " (check that the directory is not mounted noexec): " + failed.getMessage(),
                     failed);
         }
     }

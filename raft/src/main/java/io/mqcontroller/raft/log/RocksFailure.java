@@ -11,14 +11,14 @@ final class RocksFailure {
 
     static IOException whileInUse(Path directory, RocksDBException failed) {
         if (isOfCode(failed, Status.Code.Corruption)) {
-            return new DamagedStoreException("the store " + directory + " is damaged: " + failed.getMessage(), failed);
+            return new DamagedStoreException("the store " + directory + " is corrupt: " + failed.getMessage(), failed);
         }
         String what = "the store " + directory + " failed: " + failed.getMessage();
         return isDiskFull(directory, failed) ? new DiskFullException(what, failed) : new IOException(what, failed);
     }
 
     static IOException whileOpened(Path directory, RocksDBException refused) {
-        String what = "the store " + directory + " does not open: " + refused.getMessage();
+        String what = "the store " + directory + " cannot be opened: " + refused.getMessage();
         if (isDiskFull(directory, refused)) {
             return new DiskFullException(what, refused);
         }

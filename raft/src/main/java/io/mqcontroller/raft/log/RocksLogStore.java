@@ -103,7 +103,7 @@ public final class RocksLogStore implements NumberedStore {
         if (last.term() > hardState.term() || last.index() < hardState.commitIndex()) {
             // The log and the hard state were written together, so one of them is older than what this member has
             // promised.
-            throw damaged("the log ends at " + last + ", which does not go with term " + hardState.term()
+            throw damaged("the log ends at " + last + ", which is inconsistent with term " + hardState.term()
                     + " and commit index " + hardState.commitIndex());
         }
         return new RecoveredState(hardState, snapshot, sessions, entries, incarnation);
@@ -134,11 +134,11 @@ public final class RocksLogStore implements NumberedStore {
                 index++;
                 long found = ByteBuffer.wrap(cursor.key()).getLong();
                 if (found != index) {
-                    throw damaged("the log goes on at index " + found + " where " + index + " belongs");
+                    throw damaged("the log continues at index " + found + " instead of " + index);
                 }
                 Entry entry = parseEntry(index, cursor.value());
                 if (entry.index() != index || !entry.isIntactAfter(chain)) {
-                    throw damaged("the log entry at index " + index + " is not what was written there");
+                    throw damaged("the log entry at index " + index + " differs from what was written");
                 }
                 chain = entry.chain();
                 entries.add(entry);
@@ -164,7 +164,7 @@ public final class RocksLogStore implements NumberedStore {
     }
 
     private DamagedStoreException damaged(String what) {
-        return new DamagedStoreException("the store " + database.directory() + " is damaged: " + what);
+        return new DamagedStoreException("the store " + database.directory() + " is corrupt: " + what);
     }
 
     @Override

@@ -58,16 +58,16 @@ public final class SelfRepairingLogStore extends ForwardingLogStore implements N
     private RocksLogStore replace(DamagedStoreException damaged) throws IOException {
         if (!othersHaveCopies) {
             throw new DamagedStoreException(
-                    damaged.getMessage() + "\nNobody else has a copy. To begin anew without it: mv " + directory + " "
+                    damaged.getMessage() + "\nNo other member has a copy. To start with an empty store: mv " + directory
+                            + " "
                             + directory
-                            + ".lost, and start again; brokers are then taken in as they report, with their ids"
-                            + " and data.",
+                            + ".lost, then restart. Brokers register again and keep their ids and data.",
                     damaged);
         }
         Path aside = replacement.begin(damaged.getMessage());
         LOG.error(
-                "event=store_damaged kept_at={} what=\"{}\" now=\"an empty store is filled from the leader; "
-                        + "this member does not vote until that is done\"",
+                "event=store_damaged kept_at={} what=\"{}\" now=\"the store is being restored from the"
+                        + " leader; this member does not vote until then\"",
                 aside,
                 damaged.getMessage());
         return replacement.finish();

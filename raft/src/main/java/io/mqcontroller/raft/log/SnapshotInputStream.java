@@ -85,7 +85,7 @@ final class SnapshotInputStream extends InputStream {
 
     private DamagedStoreException damaged(String what) {
         return new DamagedStoreException(
-                "the snapshot at " + snapshot.last() + " in the store " + directory + " is damaged: " + what);
+                "the snapshot at " + snapshot.last() + " in the store " + directory + " is corrupt: " + what);
     }
 
     @Override

@@ -50,7 +50,8 @@ final class StoreLock implements AutoCloseable {
     }
 
     private static IOException inUse(Path directory) {
-        return new IOException("the store " + directory + " is in use by another process; one member has one process");
+        return new IOException("the store " + directory
+                + " is in use by another process; stop that process, or use another store directory");
     }
 
     @Override
@@ -58,7 +59,7 @@ final class StoreLock implements AutoCloseable {
         try {
             file.close();
         } catch (IOException failed) {
-            throw new UncheckedIOException("the lock of the store " + directory + " could not be given up", failed);
+            throw new UncheckedIOException("the lock of the store " + directory + " could not be released", failed);
         } finally {
             LOCKED_HERE.remove(directory);
         }

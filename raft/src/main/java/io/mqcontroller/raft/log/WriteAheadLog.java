@@ -88,16 +88,16 @@ final class WriteAheadLog {
             throw damaged(start + at, "has a flipped bit");
         }
         if (!block.isTorn(at)) {
-            throw damaged(start + at, "is not what was written there");
+            throw damaged(start + at, "differs from what was written");
         }
         if (block.holdsBatchBehind(at) || holdsBatchFrom(start + WalBlock.BYTES)) {
-            throw damaged(start + at, "is not whole, and others follow it");
+            throw damaged(start + at, "is incomplete, and other records follow it");
         }
     }
 
     private DamagedStoreException damaged(long at, String how) {
         return new DamagedStoreException(
-                "the write-ahead log " + path + " is damaged: the record at byte " + at + " " + how);
+                "the write-ahead log " + path + " is corrupt: the record at byte " + at + " " + how);
     }
 
     private boolean holdsBatchFrom(long next) throws IOException {

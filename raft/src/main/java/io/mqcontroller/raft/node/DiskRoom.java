@@ -37,10 +37,10 @@ final class DiskRoom {
             if (reserve.hasRoom()) {
                 growReserve();
             } else {
-                becomeFull("there is no room for the reserve");
+                becomeFull("there is no disk space for the reserve");
             }
         } else if (!full && reserve.isRunningOut()) {
-            becomeFull("little room is left");
+            becomeFull("little disk space is left");
         } else if (full && reserve.hasRoom()) {
             full = false;
             LOG.info("event=disk_has_room usable_bytes={}", reserve.usableBytes());
@@ -52,7 +52,7 @@ final class DiskRoom {
         try {
             reserve.grow();
         } catch (IOException failed) {
-            becomeFull("the reserve could not be made: " + failed.getMessage());
+            becomeFull("the reserve could not be created: " + failed.getMessage());
         }
     }
 
@@ -60,7 +60,8 @@ final class DiskRoom {
         if (!full) {
             full = true;
             LOG.error(
-                    "event=disk_full usable_bytes={} why=\"{}\" now=\"new changes are refused until there is room\"",
+                    "event=disk_full usable_bytes={} why=\"{}\" now=\"new changes are rejected until disk"
+                            + " space is freed\"",
                     reserve.usableBytes(),
                     why);
             mailbox.offer(new Input.Happened(new Event.DiskFull()));

@@ -20,8 +20,8 @@ final class HealthLog {
         if (now.recovering() && (!said.recovering() || nowMs >= sayAgainMs)) {
             sayAgainMs = nowMs + AGAIN_AFTER_MS;
             LOG.warn(
-                    "event=store_recovering leader={} applied={} commit={} what=\"the store was damaged; this member does not "
-                            + "vote until a leader has given it everything back\"",
+                    "event=store_recovering leader={} applied={} commit={} what=\"the store was corrupt;"
+                            + " this member does not vote until a leader has restored it\"",
                     status.leader().map(Object::toString).orElse("none"),
                     status.appliedIndex(),
                     status.commitIndex());

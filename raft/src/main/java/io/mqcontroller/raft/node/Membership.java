@@ -128,14 +128,14 @@ final class Membership {
         }
         if (why == Refusal.REMOVED) {
             LOG.warn(
-                    "event=removed_from_cluster self={} told_by={} cause=\"this member was removed: it takes no part any"
-                            + " more, and its process can be stopped\"",
+                    "event=removed_from_cluster self={} told_by={} cause=\"this member was removed: it no"
+                            + " longer participates, and you can stop its process\"",
                     self,
                     peer);
         } else {
             LOG.error(
-                    "event=store_lost self={} told_by={} cause=\"the others know {} with another store: that one is lost,"
-                            + " and an empty one never votes in its place. Remove {} from the cluster, and add this machine again"
+                    "event=store_lost self={} told_by={} cause=\"{} has lost the store that it joined with,"
+                            + " and cannot vote with an empty one. Remove {} from the cluster, and add this machine again"
                             + " under a new id\"",
                     self,
                     peer,

@@ -186,7 +186,7 @@ public final class RaftNode implements AutoCloseable {
         if (!older.isEmpty()) {
             // Older members would stop at the entry, and with enough of them the cluster.
             done.complete(new MembershipResult.NotAdmitted(
-                    older + " run a version that does not know changes of the members: upgrade them first"));
+                    older + " run a version that does not support membership changes: upgrade them first"));
             return done;
         }
         if (!mailbox.offer(new Input.Change(change, done))) {
@@ -220,7 +220,8 @@ public final class RaftNode implements AutoCloseable {
                         id + " at " + address + " could not be asked: " + failed.getMessage()));
             } else if (incarnation == RecoveredState.BOOTSTRAPPED) {
                 result.complete(new MembershipResult.NotAdmitted("the store of " + id
-                        + " was not made to join a cluster: stop it, empty its store, and start it so that it joins"));
+                        + " was not created to join a cluster: stop the member, empty its store, and restart it"
+                        + " as a joining member"));
             } else {
                 changeMembership(new MembershipChange.AddLearner(new ConfiguredMember(id, address, incarnation)))
                         .thenAccept(result::complete);

@@ -90,14 +90,14 @@ final class Admission {
                 || hello.getNodeId().length() > MAX_ID_CHARS
                 || hello.getNodeId().equals(settings.self().value())) {
             return Optional.of(
-                    Refused.because("the dialling member says \"" + dialler + "\", and this is " + settings.self()));
+                    Refused.because("the connecting member says \"" + dialler + "\", and this is " + settings.self()));
         }
         if (hello.getProtocolVersion() < InboundPeerHandler.PROTOCOL_VERSION) {
             return Optional.of(Refused.because(dialler + " speaks protocol version " + hello.getProtocolVersion()
                     + ", older than " + InboundPeerHandler.PROTOCOL_VERSION));
         }
         if (hello.getStoreNumber() == 0 && settings.stores().ownNumber() != 0) {
-            return Optional.of(Refused.because(dialler + " does not say which store it comes with"));
+            return Optional.of(Refused.because(dialler + " does not identify its store"));
         }
         if (removed.contains(new NodeId(hello.getNodeId()))) {
             return Optional.of(new Refused(
@@ -115,8 +115,8 @@ final class Admission {
                 return Optional.empty();
             }
             return Optional.of(new Refused(
-                    dialler + " comes with another store than the one that " + settings.self()
-                            + " knows it by, so it has lost that one: remove " + dialler
+                    dialler + " has another store than the one that " + settings.self()
+                            + " has recorded, so its original store is lost: remove " + dialler
                             + " from the cluster, and add it again under a new id",
                     HelloRefusal.ANOTHER_STORE));
         } catch (IOException unreadable) {

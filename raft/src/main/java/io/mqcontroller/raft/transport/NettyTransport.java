@@ -120,7 +120,7 @@ public final class NettyTransport implements Transport {
     @Override
     public void hangUp(NodeId peer, String reason) {
         Optional.ofNullable(inbound.get(peer)).ifPresent(channel -> {
-            refusals.log(channel, peer + " says what can't be: " + reason);
+            refusals.log(channel, peer + " sent an impossible reply: " + reason);
             channel.close();
         });
     }

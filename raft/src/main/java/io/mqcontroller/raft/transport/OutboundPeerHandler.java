@@ -79,7 +79,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
         }
         long silentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastHeardNanos);
         if (silentMs > settings.silenceTimeoutMs()) {
-            end(ctx, "the peer has answered nothing for longer than " + settings.silenceTimeoutMs() + " ms");
+            end(ctx, "the peer has not responded for more than " + settings.silenceTimeoutMs() + " ms");
         } else {
             send(
                     ctx,
@@ -146,7 +146,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
         if (!proved && security.demandsProof()) {
             // Not even a refusal counts from a stranger: this member might take itself for removed.
             String said = reply.getRefusal().isEmpty() ? "" : "; it says: " + RefusalLog.said(reply.getRefusal());
-            end(ctx, "what answers there does not prove that it is " + peer + said);
+            end(ctx, "the peer at that address did not authenticate as " + peer + said);
             return;
         }
         if (!reply.getChallenge().isEmpty() && security.secret().isPresent()) {

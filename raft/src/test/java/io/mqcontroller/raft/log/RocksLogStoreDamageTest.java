@@ -229,13 +229,13 @@ class RocksLogStoreDamageTest {
     void anEntryThatStandsAfterAnotherPastIsRefused() throws IOException {
         List<Entry> right = chainOf(Entry.CHAIN_START, 1, 1, 5);
         List<Entry> wrongPast = chainOf(Entry.CHAIN_START + 1, 1, 6, 5);
-        assertRefused("index 6 is not what was written there", right, wrongPast);
+        assertRefused("index 6 differs from what was written", right, wrongPast);
     }
 
     @Test
     void aGapInTheLogIsRefused() throws IOException {
         List<Entry> entries = chainOf(Entry.CHAIN_START, 1, 1, 10);
-        assertRefused("goes on at index 7 where 6 belongs", entries.subList(0, 5), entries.subList(6, 10));
+        assertRefused("continues at index 7 instead of 6", entries.subList(0, 5), entries.subList(6, 10));
     }
 
     @Test

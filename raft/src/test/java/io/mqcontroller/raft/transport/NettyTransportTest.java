@@ -277,7 +277,7 @@ class NettyTransportTest {
         Message ofWiped = new Message.TimeoutNow(8);
         await().atMost(PATIENCE).until(() -> {
             wiped.transport.send(N1, ofWiped);
-            return logged("n0 comes with another store than the one that n1 knows it by") > 1;
+            return logged("n0 has another store than the one that n1 has recorded") > 1;
         });
         assertTrue(n1.received.stream().noneMatch(each -> each.what().equals(ofWiped)));
         assertTrue(wiped.welcomes.isEmpty());
@@ -423,7 +423,7 @@ class NettyTransportTest {
         ExecutionException refused = assertThrows(
                 ExecutionException.class,
                 () -> n0.transport.incarnationOf(N1, address).get(20, TimeUnit.SECONDS));
-        assertTrue(refused.getMessage().contains("does not say which store"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("does not identify its store"), refused.getMessage());
     }
 
     @Test
@@ -450,7 +450,7 @@ class NettyTransportTest {
     void aPeerThatAnswersNothingAnyMoreIsGivenUp() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             End n0 = new End("c", N0, N1, silent.getLocalPort());
-            sendUntilLogged(n0, "the peer has answered nothing for longer than 2000 ms");
+            sendUntilLogged(n0, "the peer has not responded for more than 2000 ms");
         }
     }
 
@@ -473,7 +473,7 @@ class NettyTransportTest {
             for (int i = 0; i < 2_000; i++) {
                 n0.transport.send(N1, large);
             }
-            sendUntilLogged(n0, "the peer has answered nothing");
+            sendUntilLogged(n0, "the peer has not responded");
         }
     }
 

@@ -9,7 +9,8 @@ enum Rejection {
             "the controllers know no replica with this id in the master's group; check the slave's brokerName and controllerAddr"),
     WRONG_CREDENTIALS(
             2,
-            "the slave has not proved the master's innerClientAuthenticationCredentials; give both brokers the same"),
+            "the slave has not proved the master's innerClientAuthenticationCredentials; give both"
+                    + " brokers the same credentials"),
     FOREIGN_ADDRESS(
             3,
             "the slave does not authenticate, and does not connect from its registered address;"

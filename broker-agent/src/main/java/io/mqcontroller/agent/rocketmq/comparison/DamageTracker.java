@@ -165,7 +165,7 @@ final class DamageTracker {
                 damaged.size() + parted.size(),
                 parted.isEmpty()
                         ? describe(damaged)
-                        : describe(parted) + ": other messages than those of the master " + role.masterId()
+                        : describe(parted) + ": the messages differ from those of the master " + role.masterId()
                                 + "; rebuild this replica and keep its old store, see the runbook rebuild-replica");
         leaveSet(role);
         long repaired = copyAgain(damaged, role, master);

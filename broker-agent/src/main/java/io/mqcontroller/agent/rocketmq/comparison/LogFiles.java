@@ -137,7 +137,7 @@ final class LogFiles {
 
     private static void keepTime(File file, long modifiedMs) throws IOException {
         if (!file.setLastModified(modifiedMs)) {
-            throw new IOException("the time of modification of " + file + " can't be set");
+            throw new IOException("the modification time of " + file + " cannot be set");
         }
     }
 

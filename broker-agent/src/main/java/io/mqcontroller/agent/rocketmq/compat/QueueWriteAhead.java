@@ -86,7 +86,8 @@ public final class QueueWriteAhead implements CommitLogDispatcher {
             LockSupport.parkNanos(PAUSE_NANOS);
             throw new UncheckedIOException(
                     "agent: queue " + queue.getQueueId() + " of " + queue.getTopic()
-                            + " can't be written; consumers get nothing new from this broker until its disk takes writes",
+                            + " cannot be written; consumers receive no new messages from this broker until its disk"
+                            + " is writable again",
                     e);
         }
     }

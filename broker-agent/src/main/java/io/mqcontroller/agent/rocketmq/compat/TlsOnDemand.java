@@ -57,7 +57,7 @@ public final class TlsOnDemand extends SslContext {
             try {
                 made = TlsHelper.buildSslContext(false);
             } catch (CertificateException e) {
-                throw new IllegalStateException("no certificate could be made", e);
+                throw new IllegalStateException("cannot create a TLS certificate", e);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -25,8 +25,8 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     /** Tells people what the configuration asks for in vain. */
     Optional<String> overruled() {
         return super.isEnableBuildConsumeQueueConcurrently()
-                ? Optional.of(
-                        "enableBuildConsumeQueueConcurrently is taken for false: queues would miss messages after a failover")
+                ? Optional.of("enableBuildConsumeQueueConcurrently is treated as false, because queues would miss"
+                        + " messages after a failover")
                 : Optional.empty();
     }
 

@@ -63,7 +63,7 @@ public record BrokerArguments(
             } else if (option.equals("--enable-proxy")) {
                 proxy = true;
             } else {
-                throw new IllegalArgumentException(option + " is no option of mqbroker\n" + USAGE);
+                throw new IllegalArgumentException(option + " is not an option of mqbroker\n" + USAGE);
             }
         }
         if (check ? print != null : file == null) {
@@ -85,7 +85,7 @@ public record BrokerArguments(
     private static Optional<String> value(String option, String letter, String name, Deque<String> left) {
         if (option.equals(letter) || option.equals(name)) {
             if (left.isEmpty()) {
-                throw new IllegalArgumentException(option + " has no value\n" + USAGE);
+                throw new IllegalArgumentException(option + " needs a value\n" + USAGE);
             }
             return Optional.of(left.pop());
         } else if (option.startsWith(name + "=")) {

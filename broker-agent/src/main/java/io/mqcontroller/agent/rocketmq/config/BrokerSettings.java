@@ -119,7 +119,7 @@ public record BrokerSettings(
                             + " mqbroker");
         }
         if (store.isEnableDLegerCommitLog() || store.isDuplicationEnable()) {
-            errors.add("enableControllerMode goes with neither enableDLegerCommitLog nor duplicationEnable");
+            errors.add("enableControllerMode cannot be combined with enableDLegerCommitLog or duplicationEnable");
         }
         if (broker.getRocketmqHome() == null) {
             errors.add("ROCKETMQ_HOME is not set");

@@ -44,14 +44,14 @@ final class TypedValues {
             for (Object choice : choices) {
                 if (letters(choice.toString()).equals(letters(written))) {
                     conf.setProperty(key, choice.toString());
-                    return Optional.of(key + "=" + written + " counts as " + choice
-                            + "; RocketMQ's own broker passes over it, as it wants exactly that name");
+                    return Optional.of(key + "=" + written + " is read as " + choice
+                            + "; RocketMQ's own broker would ignore it, because it requires the exact name");
                 }
             }
         }
-        return Optional.of(key + "=" + written + " does not count, as in RocketMQ: it is no "
-                + (choices == null ? kind(getter.getReturnType()) : "one of " + Arrays.toString(choices)) + ". "
-                + byDefault(part, getter) + " counts");
+        return Optional.of(key + "=" + written + " is ignored, as in RocketMQ: expected "
+                + (choices == null ? kind(getter.getReturnType()) : "one of " + Arrays.toString(choices)) + "; using "
+                + byDefault(part, getter));
     }
 
     private static boolean isReadable(String written, Class<?> type) {
@@ -78,7 +78,7 @@ final class TypedValues {
         if (type == boolean.class) {
             return "true or false";
         }
-        return type == int.class || type == long.class ? "whole number within the bounds" : "number";
+        return type == int.class || type == long.class ? "a whole number within range" : "a number";
     }
 
     private static String letters(String name) {

@@ -28,7 +28,7 @@ final class UncopiedProgress {
         for (Map.Entry<String, String> feature : FEATURES) {
             if (Boolean.parseBoolean(inForce.getProperty(feature.getKey()))) {
                 warnings.add(feature.getKey() + "=true keeps the progress of " + feature.getValue()
-                        + " where slaves don't get it: a failover may lose or repeat them. Set it to false");
+                        + " where it is not replicated, so a failover may lose or repeat them. Set it to false");
             }
         }
         if (Boolean.parseBoolean(inForce.getProperty("rocksdbCQDoubleWriteEnable"))) {

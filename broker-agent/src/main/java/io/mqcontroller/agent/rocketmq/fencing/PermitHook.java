@@ -71,7 +71,7 @@ public record PermitHook(WritesInProgress writes, MessageStore store, StoreHealt
         private static final long serialVersionUID = 1L;
 
         RoleLostError() {
-            super("this broker is master no longer; the next one writes this message", null, false, false);
+            super("this broker is no longer the master; the new master writes this message", null, false, false);
         }
     }
 }

@@ -14,12 +14,12 @@ public final class WriteAnswers {
         return answer(
                 request,
                 ResponseCode.SERVICE_NOT_AVAILABLE,
-                "this broker is fenced: it is not master, or can't be sure that it still is");
+                "this broker is fenced: it is not master, or cannot confirm that it still is");
     }
 
     /** An error that promises nothing, in place of an answer that this broker may not give any more. */
     static RemotingCommand overtaken(RemotingCommand requestOrAnswer) {
-        RemotingCommand answer = unknown(requestOrAnswer, "this broker stopped being master while it was written");
+        RemotingCommand answer = unknown(requestOrAnswer, "this broker stopped being master during the write");
         answer.setSerializeTypeCurrentRPC(requestOrAnswer.getSerializeTypeCurrentRPC());
         answer.markResponseType();
         return answer;
@@ -27,7 +27,7 @@ public final class WriteAnswers {
 
     /** The answer to a write whose message may be stored or not. */
     public static RemotingCommand unknown(RemotingCommand request, String why) {
-        return answer(request, ResponseCode.SYSTEM_ERROR, "the message may be stored or not: " + why);
+        return answer(request, ResponseCode.SYSTEM_ERROR, "the message may or may not be stored: " + why);
     }
 
     /** Whether a client learns from an answer with this code that its message is stored. */

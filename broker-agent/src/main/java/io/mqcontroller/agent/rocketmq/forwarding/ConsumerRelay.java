@@ -70,7 +70,7 @@ public final class ConsumerRelay implements NettyRequestProcessor {
                 ctx,
                 request,
                 RemotingCommand.createResponseCommand(
-                        ResponseCode.SYSTEM_BUSY, "this broker has ended, and there is no new master yet"));
+                        ResponseCode.SYSTEM_BUSY, "this broker has exited, and there is no new master yet"));
     }
 
     @Override

@@ -181,7 +181,7 @@ public final class SendRelay {
     }
 
     private void fail(Kept one, String master, Throwable failure) {
-        LOG.warn("agent: a message could not be passed on to " + master, failure);
+        LOG.warn("agent: a message could not be forwarded to " + master, failure);
         if (failure instanceof Forwarder.NotSentException) {
             again(one);
         } else {

@@ -85,7 +85,7 @@ public final class ReplicaLog implements MasterLog {
         try {
             return Math.max(0, Long.parseLong(state(LogStateProcessor.BEGIN)));
         } catch (NumberFormatException e) {
-            throw new IOException(address + " does not say where its log begins", e);
+            throw new IOException(address + " does not report where its log begins", e);
         }
     }
 
@@ -102,7 +102,7 @@ public final class ReplicaLog implements MasterLog {
         try {
             return Long.parseLong(size.strip());
         } catch (NumberFormatException e) {
-            throw new IOException(address + " does not tell its " + LogStateProcessor.FILE_SIZE, e);
+            throw new IOException(address + " does not report its " + LogStateProcessor.FILE_SIZE, e);
         }
     }
 

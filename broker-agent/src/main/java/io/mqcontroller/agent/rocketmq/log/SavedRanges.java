@@ -157,7 +157,7 @@ public final class SavedRanges {
                     .filter(directory -> directory.getFileName().toString().contains(TRUNCATED))
                     .toList());
         } catch (IOException e) {
-            LOG.warn("agent: can't remove what is expired in " + folder, e);
+            LOG.warn("agent: cannot delete the expired files in " + folder, e);
         }
     }
 

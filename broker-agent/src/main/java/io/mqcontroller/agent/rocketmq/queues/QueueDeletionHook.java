@@ -36,7 +36,8 @@ public record QueueDeletionHook(ReplicatedQueues queues) implements RPCHook {
                 && DELETIONS.contains(request.getCode())
                 && !queues.awaitSlaves(WAIT_MS)) {
             LOG.warn(
-                    "agent: a slave has not confirmed the deletion of queues within {} ms; a failover before it does undoes it",
+                    "agent: a slave has not confirmed the deletion of queues within {} ms; a failover"
+                            + " before the confirmation restores the queues",
                     WAIT_MS);
         }
     }

@@ -90,7 +90,7 @@ class AgentHaClient extends WakeableHaClient {
         StoreInternals.afterEachRead(this, read -> {
             synced.ifPresent(SyncedConfirmations::release);
             if (reserve.isReached()) {
-                throw new IllegalStateException("the disk is all but full; copying goes on when there is room");
+                throw new IllegalStateException("the disk is almost full; replication resumes when space is available");
             }
             if (getCurrentState() == HAConnectionState.HANDSHAKE) {
                 authentication.onRead(read);
@@ -129,7 +129,8 @@ class AgentHaClient extends WakeableHaClient {
         OptionalLong torn = check.firstTorn();
         if (torn.isPresent()) {
             LOG.warn(
-                    "agent: the message at {} that came from {} can't be read, and is not taken; has a disk failed, there or here?",
+                    "agent: the message at {} that came from {} is corrupt and was rejected; check the"
+                            + " disks of both brokers",
                     torn.getAsLong(),
                     getMasterAddress());
             StoreTruncation.cut(store, torn.getAsLong());
@@ -152,7 +153,7 @@ class AgentHaClient extends WakeableHaClient {
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connectedNanos);
         if (waitedMs > store.getMessageStoreConfig().getHaHousekeepingInterval()) {
             throw new IllegalStateException(
-                    getHaMasterAddress() + " has not answered the handshake for " + waitedMs + " ms; connecting anew");
+                    getHaMasterAddress() + " has not answered the handshake for " + waitedMs + " ms; reconnecting");
         }
     }
 
@@ -210,7 +211,7 @@ class AgentHaClient extends WakeableHaClient {
             try {
                 super.run();
             } catch (InternalError noRoom) {
-                LOG.warn("agent: the log could not be read or written; copying begins anew", noRoom);
+                LOG.warn("agent: the commit log could not be read or written; restarting replication", noRoom);
                 closeMasterAndWait();
             }
         }

@@ -179,7 +179,8 @@ public final class SlaveLogPreparation {
             // Only epochs say that the master had this log, and those of another group can be the same.
             if (plan.known() && (alignedBefore || saved.hasLogExpired(Instant.now()))) {
                 LOG.warn(
-                        "agent: what follows the end of the log, {}, has expired on the master {}; copying begins anew",
+                        "agent: the data after the end of this commit log, {}, has expired on the master {};"
+                                + " restarting replication",
                         plan.logEnd(),
                         master);
                 StoreTruncation.cut(store, plan.keep());
@@ -242,7 +243,9 @@ public final class SlaveLogPreparation {
         problem = unanswered ? "" : why;
         if (!why.equals(complaint)) {
             complaint = why;
-            LOG.warn("agent: the log can't be made to agree with that of the master " + master + ": " + why, cause);
+            LOG.warn(
+                    "agent: the commit log can't be made to agree with that of the master " + master + ": " + why,
+                    cause);
         }
     }
 

@@ -57,7 +57,7 @@ public final class StoreHealth {
             channel.write(ByteBuffer.wrap(new byte[] {1}));
             channel.force(false);
         } catch (IOException e) {
-            return Optional.of("its store can't be written: " + e);
+            return Optional.of("its store cannot be written: " + e);
         }
         try {
             Files.deleteIfExists(file);
@@ -72,10 +72,10 @@ public final class StoreHealth {
         // Until its first role every broker is fenced, whatever the state of its store.
         if (now.isWriteable() || now.isFenced()) {
             return nearlyFull.getAsBoolean()
-                    ? Optional.of("its store can't be written: the disk is all but full")
+                    ? Optional.of("its store cannot be written: the disk is almost full")
                     : Optional.empty();
         }
-        return Optional.of("RocketMQ takes no messages: " + cause(now));
+        return Optional.of("RocketMQ is rejecting messages: " + cause(now));
     }
 
     /** The last two causes can't be told apart; failed flushes are noted by 5.5 only. */
@@ -84,7 +84,7 @@ public final class StoreHealth {
             return "a consume queue could not be written";
         }
         if (flags.isIndexFileError()) {
-            return "the index of messages could not be written";
+            return "the message index could not be written";
         }
         return "its disk is fuller than diskSpaceWarningLevelRatio, or could not be flushed";
     }

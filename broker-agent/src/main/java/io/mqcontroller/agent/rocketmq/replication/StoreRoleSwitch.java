@@ -196,7 +196,7 @@ public final class StoreRoleSwitch {
         OptionalLong end = LogTail.firstUnreadable(store, readableUntil);
         if (end.isPresent()) {
             StoreTruncation.cut(store, end.getAsLong());
-            LOG.warn("agent: the log can't be read from {} on, and ends there now", end.getAsLong());
+            LOG.warn("agent: the commit log is unreadable from offset {}, and was truncated there", end.getAsLong());
         }
         readableUntil = NOTHING_WRITTEN;
     }

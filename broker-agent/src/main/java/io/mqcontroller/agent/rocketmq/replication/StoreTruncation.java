@@ -35,7 +35,7 @@ public final class StoreTruncation {
             }
             LogEraser.eraseBehindLog(store);
         } catch (IOException | RocksDBException e) {
-            throw new IllegalStateException("the log could not be cut at " + end + ": " + e, e);
+            throw new IllegalStateException("the commit log could not be truncated at " + end + ": " + e, e);
         }
     }
 

@@ -142,7 +142,7 @@ final class ChangesServer implements NettyRequestProcessor {
                     new ChangesReply(changed, config.topicsVersion(), config.groupsVersion(), number).toBytes());
         } catch (RuntimeException e) {
             LOG.warn(
-                    "agent: the tables can't be compared for replica "
+                    "agent: cannot compare the broker metadata for replica "
                             + question.asked().brokerId(),
                     e);
             response = RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, e.toString());

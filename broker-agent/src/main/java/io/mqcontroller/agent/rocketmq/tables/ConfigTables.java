@@ -62,7 +62,7 @@ final class ConfigTables {
 
     private static void requireSome(Map<?, ?> table, String what, String master) {
         if (table == null || table.isEmpty()) {
-            throw new IllegalStateException(master + " has answered without any " + what + "; those here stay");
+            throw new IllegalStateException(master + " returned no " + what + "; the local ones are kept");
         }
     }
 

@@ -174,7 +174,7 @@ final class MetadataSync implements Runnable {
             } catch (Exception | LinkageError e) {
                 answered = false;
                 failures.onFailure(e, System.currentTimeMillis(), replicatedAtWallMs());
-                say("the tables of " + master.address() + " could not be copied: " + e);
+                say("the broker metadata of " + master.address() + " could not be replicated: " + e);
                 rest();
             }
         }
@@ -191,7 +191,9 @@ final class MetadataSync implements Runnable {
     private void say(String now) {
         if (!ended && !now.equals(problem)) {
             problem = now;
-            LOG.warn("agent: {}", now.isEmpty() ? "the tables of " + master.address() + " are copied again" : now);
+            LOG.warn(
+                    "agent: {}",
+                    now.isEmpty() ? "the broker metadata of " + master.address() + " is being replicated again" : now);
         }
     }
 

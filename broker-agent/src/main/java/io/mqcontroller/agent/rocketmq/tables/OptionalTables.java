@@ -36,12 +36,12 @@ final class OptionalTables {
     }
 
     void copy() throws InterruptedException {
-        attempt("how groups take their messages", () -> {
+        attempt("the message request modes", () -> {
             var modes = progress.requestModesOf(master.address());
             guard.change(() -> progress.takeRequestModes(modes));
         });
         if (progress.hasTimers()) {
-            attempt("the metrics of timers", () -> {
+            attempt("the timer metrics", () -> {
                 var metrics = progress.timerMetricsOf(master.address());
                 guard.change(() -> progress.takeTimerMetrics(metrics));
             });
@@ -68,7 +68,7 @@ final class OptionalTables {
             throw e;
         } catch (Exception | LinkageError e) {
             if (failing.add(what)) {
-                LOG.warn("agent: not copied from {}: {}: {}", master.address(), what, e.toString());
+                LOG.warn("agent: not replicated from {}: {}: {}", master.address(), what, e.toString());
             }
         }
     }

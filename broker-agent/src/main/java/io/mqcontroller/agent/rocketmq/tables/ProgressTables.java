@@ -35,7 +35,7 @@ final class ProgressTables {
     private String delayOffsetsOf(String master) throws Exception {
         String theirs = broker.getBrokerOuterAPI().getAllDelayOffset(master);
         if (theirs == null || theirs.isBlank()) {
-            throw new IllegalStateException(master + " has answered without delay offsets; those here stay");
+            throw new IllegalStateException(master + " returned no delay offsets; the local ones are kept");
         }
         return theirs;
     }
@@ -45,7 +45,7 @@ final class ProgressTables {
             String root = broker.getMessageStoreConfig().getStorePathRootDir();
             MixAll.string2File(theirs, StorePathConfigHelper.getDelayOffsetStorePath(root));
             if (!broker.getScheduleMessageService().loadWhenSyncDelayOffset()) {
-                throw new IllegalStateException("the delay offsets of the master can't be read: " + theirs);
+                throw new IllegalStateException("the delay offsets of the master cannot be read: " + theirs);
             }
             delayOffsets = theirs;
         }

@@ -67,8 +67,8 @@ class BrokerArgumentsTest {
     @Test
     void whatIsMissingOrUnknownIsNamed() {
         assertRefused("usage: mqbroker", "-n", "a:9876");
-        assertRefused("-c has no value", "-c");
-        assertRefused("--port is no option", "-c", "x", "--port");
+        assertRefused("-c needs a value", "-c");
+        assertRefused("--port is not an option", "-c", "x", "--port");
     }
 
     private static void assertRefused(String words, String... args) {

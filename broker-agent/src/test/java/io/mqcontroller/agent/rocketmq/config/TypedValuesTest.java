@@ -30,7 +30,7 @@ class TypedValuesTest {
     void brokerThatShouldSyncEachMessageDoes(String written) {
         List<String> notices = settle("flushDiskType", written);
         assertEquals(FlushDiskType.SYNC_FLUSH, store.getFlushDiskType());
-        assertTrue(notices.get(0).startsWith("flushDiskType=" + written + " counts as SYNC_FLUSH"), notices::toString);
+        assertTrue(notices.get(0).startsWith("flushDiskType=" + written + " is read as SYNC_FLUSH"), notices::toString);
     }
 
     @ParameterizedTest
@@ -44,7 +44,7 @@ class TypedValuesTest {
     void valueThatRocketMqCannotReadIsToldWithTheOneThatCounts(String key, String written, String counts) {
         List<String> notices = settle(key, written);
         assertEquals(1, notices.size(), notices::toString);
-        assertTrue(notices.get(0).endsWith(" " + counts + " counts"), notices::toString);
+        assertTrue(notices.get(0).endsWith("; using " + counts), notices::toString);
         assertEquals(counts, MixAll.object2Properties(store).getProperty(key));
     }
 

@@ -98,7 +98,7 @@ class AnswerGateTest {
         assertEquals(2, given.getOpaque());
         assertTrue(given.isResponseType());
         assertEquals(ResponseCode.SYSTEM_ERROR, given.getCode());
-        assertTrue(given.getRemark().contains("may be stored or not"), given.getRemark());
+        assertTrue(given.getRemark().contains("may or may not be stored"), given.getRemark());
         send(3);
         assertEquals(ResponseCode.SUCCESS, answer().getCode(), "the connection goes on");
     }

@@ -92,8 +92,7 @@ class ForeignLogTest extends StoreScenario {
 
         slave.follow(master, 1);
 
-        assertTrue(
-                awaitProblem().contains("write mappedFileSizeCommitLog=" + StoreReplica.FILE_BYTES), slave::toString);
+        assertTrue(awaitProblem().contains("set mappedFileSizeCommitLog=" + StoreReplica.FILE_BYTES), slave::toString);
         assertEquals(0, slave.ranges().end());
     }
 

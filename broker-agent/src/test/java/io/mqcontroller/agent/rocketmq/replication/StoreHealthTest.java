@@ -74,7 +74,7 @@ class StoreHealthTest {
     void diskThatTakesNoByteIsAProblem() {
         folder = folder.resolve("missing");
         assertTrue(
-                problem().orElseThrow().contains("can't be written"), problem().toString());
+                problem().orElseThrow().contains("cannot be written"), problem().toString());
     }
 
     /** RocketMQ 5.3 would acknowledge what it could not flush, and a master stays if no other replica is fit. */

@@ -211,7 +211,7 @@ final class RoleSwitch implements AgentTask {
         failedEpoch = failed.masterEpoch;
         retryDueMs = shared.nowMs + SwitchFailures.delayMs(failures, MIN_RETRY_MS, MAX_RETRY_MS);
         shared.complain("switch to " + (failed.toMaster ? "master" : "slave") + " under epoch " + failed.masterEpoch
-                + " failed " + failures + " times: " + reason);
+                + " failed on attempt " + failures + ": " + reason);
         shared.actions.note(Kind.SWITCH_FAILED, shared.problem);
         if (shared.roleEpoch == failed.masterEpoch) {
             leaveRole(shared.problem);

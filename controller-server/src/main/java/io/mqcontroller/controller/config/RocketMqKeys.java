@@ -29,7 +29,7 @@ public final class RocketMqKeys {
         try (InputStream in = RocketMqKeys.class.getResourceAsStream(RESOURCE)) {
             return Set.of(new String(in.readAllBytes(), StandardCharsets.US_ASCII).split("\n"));
         } catch (IOException e) {
-            throw new UncheckedIOException(RESOURCE + " can't be read", e);
+            throw new UncheckedIOException(RESOURCE + " cannot be read", e);
         }
     }
 }

@@ -54,7 +54,8 @@ public final class Keytool {
             run(arguments(wanted, signer.isPresent(), store), password);
             return load(store, password);
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificate of " + wanted.subject() + " can't be made: " + e.getMessage(), e);
+            throw new IOException(
+                    "the certificate of " + wanted.subject() + " cannot be created: " + e.getMessage(), e);
         } finally {
             Files.deleteIfExists(store);
             Files.deleteIfExists(folder);

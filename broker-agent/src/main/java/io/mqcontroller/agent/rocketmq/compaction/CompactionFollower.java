@@ -132,7 +132,7 @@ final class CompactionFollower implements Runnable {
         queue.verifyAgainst(theirs);
         state = queue.state();
         if (state.needsCopy(theirs.read(0, 1).end())) {
-            copying.putIfAbsent(id, "is being copied from the master");
+            copying.putIfAbsent(id, "is being replicated from the master");
             queue.copyFrom(theirs, this::isEnded);
             logs.noteOwner(id);
             state = queue.state();
@@ -152,7 +152,7 @@ final class CompactionFollower implements Runnable {
         if (isEnded() || (!copying.containsKey(id) && isFaultless(id))) {
             return false;
         }
-        String text = "cannot be copied: " + cause.getMessage();
+        String text = "cannot be replicated: " + cause.getMessage();
         if (!text.equals(copying.put(id, text))) {
             LOG.warn("agent: the compaction log of " + id + " " + text, cause);
         }

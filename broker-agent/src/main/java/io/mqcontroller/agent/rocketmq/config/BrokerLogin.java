@@ -36,7 +36,7 @@ public final class BrokerLogin {
                     ((JdkSslContext) TlsHelper.buildSslContext(true)).context().getSocketFactory();
             return trust().guard(sockets);
         } catch (IOException | CertificateException e) {
-            throw new IllegalArgumentException("the files of tls.client.* can't be used: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the files of tls.client.* cannot be used: " + e.getMessage(), e);
         }
     }
 

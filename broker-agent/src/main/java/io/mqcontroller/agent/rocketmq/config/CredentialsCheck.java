@@ -32,8 +32,8 @@ final class CredentialsCheck {
                         .filter(CredentialsJson::hasSampleSecret)
                         .isPresent())
                 .map(key -> key
-                        + " has the secret of RocketMQ's sample files, which everybody knows and controllers reject;"
-                        + " choose a long random one")
+                        + " has the secret of RocketMQ's sample files, which is public and which controllers"
+                        + " reject; choose a long random secret")
                 .toList();
     }
 

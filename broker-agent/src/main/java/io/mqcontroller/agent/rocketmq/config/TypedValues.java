@@ -90,7 +90,7 @@ final class TypedValues {
             // RocketMQ reads whatever is not "true" as false, also where true is the default.
             return getter.getReturnType() == boolean.class ? false : getter.invoke(part);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(getter + " can't be called", e);
+            throw new IllegalStateException(getter + " cannot be called", e);
         }
     }
 

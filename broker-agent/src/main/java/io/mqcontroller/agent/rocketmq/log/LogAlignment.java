@@ -77,7 +77,7 @@ public final class LogAlignment {
         if (wanted != mine.fileSize()) {
             throw new ImpossibleException(
                     "its mappedFileSizeCommitLog is " + mine.fileSize() + ", and its master's is " + wanted
-                            + "; write mappedFileSizeCommitLog=" + wanted + " into its broker.conf"
+                            + "; set mappedFileSizeCommitLog=" + wanted + " in its broker.conf"
                             + (mine.end() > 0 ? ", and " + REBUILD : " and restart it"));
         }
     }
@@ -120,7 +120,8 @@ public final class LogAlignment {
         if (keep == 0 && end > 0 && !proven && isFromBefore(myEpochs, theirs.starts())) {
             throw new ImpossibleException(
                     "it has messages from before there were controllers, and its master was started without any."
-                            + " To keep them, stop the master and elect this replica; to go on without them, see the runbook rebuild-replica");
+                            + " To keep them, stop the master and elect this replica; to continue without them, see"
+                            + " the runbook rebuild-replica");
         }
         List<Start> epochs =
                 theirs.starts().stream().filter(start -> start.offset() < keep).toList();
@@ -167,7 +168,7 @@ public final class LogAlignment {
         long firstSent = theirs.starts().isEmpty() ? 0 : theirs.starts().get(0).offset();
         if (keep < firstSent && (keep > 0 || master.begin() < firstSent)) {
             throw new ImpossibleException(
-                    "its master can't send what was written before it had controllers (offsets " + keep + " to "
+                    "its master cannot send the messages from before controller mode (offsets " + keep + " to "
                             + firstSent + "): it has no agent, or an older one. Restart it with this release's agent");
         }
     }

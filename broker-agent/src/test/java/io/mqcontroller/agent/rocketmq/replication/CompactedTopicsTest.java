@@ -73,8 +73,8 @@ class CompactedTopicsTest extends StoreScenario {
         slave.follow(master, epoch);
 
         soon(() -> assertEquals(
-                Optional.of(
-                        "its compaction log of queue 0 of topic t cannot be copied: replica-1 rejects the pull: no such topic"),
+                Optional.of("its compaction log of queue 0 of topic t cannot be replicated: replica-1 rejects the"
+                        + " pull: no such topic"),
                 problem(slave)));
         master.host().topics.put(TOPIC, topic);
         awaitFit(slave);

@@ -65,7 +65,7 @@ class BalanceCommandTest {
         drained = true;
         assertEquals(0, ctl.run("balance", "--dry-run"));
         assertTrue(ctl.output().startsWith("nothing to move"), ctl.output());
-        assertTrue(ctl.output().contains("left out: 4 drained replicas"), ctl.output());
+        assertTrue(ctl.output().contains("skipped: 4 drained replicas"), ctl.output());
     }
 
     @Test

@@ -85,8 +85,8 @@ class CompareLogsTest {
                 group(LogState.LOG_COMPARED, ORDER, "")));
         assertEquals(0, ctl.run("group", "compare", "broker-a", "--full"), ctl::errors);
         assertEquals(0, asked.get(0).getNewestBytes());
-        assertTrue(ctl.output().contains("as the master's"), ctl.output());
-        assertTrue(ctl.output().contains("only where the logs end can be seen from outside"), ctl.output());
+        assertTrue(ctl.output().contains("matches the master"), ctl.output());
+        assertTrue(ctl.output().contains("only its end offset is known"), ctl.output());
     }
 
     @Test
@@ -116,6 +116,6 @@ class CompareLogsTest {
         assertEquals(4, ctl.run("group", "repair", "broker-a", "--id", "9"));
         comparing = false;
         assertEquals(4, ctl.run("group", "compare", "broker-a"));
-        assertTrue(ctl.errors().contains("no slave of broker-a has an agent that compares logs"), ctl.errors());
+        assertTrue(ctl.errors().contains("broker-a has no live slave with the agent"), ctl.errors());
     }
 }

@@ -122,14 +122,14 @@ class DrainCommandTest {
         masterForSoManyAnswers = Integer.MAX_VALUE;
         assertEquals(1, ctl.run("drain", "--machine", "10.0.0.1", "--wait", "100ms"));
         assertTrue(ctl.errors().contains("TOO_FAR_BEHIND: much"), ctl.errors());
-        assertTrue(ctl.errors().contains("the controllers go on with it"), ctl.errors());
+        assertTrue(ctl.errors().contains("the controllers keep trying"), ctl.errors());
     }
 
     @Test
     void aDryRunSaysWhichMastersWouldMoveAndChangesNothing() {
         assertEquals(0, ctl.run("drain", "--machine", "10.0.0.1", "--dry-run"), ctl::errors);
         assertEquals(
-                "would be drained: broker 1 of C/broker-a; it is master, and could hand over to [2]\n", ctl.output());
+                "would be drained: broker 1 of C/broker-a; it is master, and could switch over to [2]\n", ctl.output());
         assertEquals(0, ctl.run("drain", "--group", "broker-a", "--id", "2", "--dry-run"), ctl::errors);
         assertEquals("would be drained: broker 2 of C/broker-a\n", ctl.output());
         assertEquals(4, ctl.run("drain", "--machine", "10.0.0.9", "--dry-run"));
@@ -140,10 +140,10 @@ class DrainCommandTest {
     void aDryRunSaysWhatIsInTheWay() {
         group = group.toBuilder().clearSyncStateSet().addSyncStateSet(1).build();
         assertEquals(4, ctl.run("drain", "--machine", "10.0.0.1", "--dry-run"));
-        assertTrue(ctl.output().contains("nobody could take over now"), ctl.output());
+        assertTrue(ctl.output().contains("no other replica can take over now"), ctl.output());
         group = group.toBuilder().setReplicas(0, replica(1, false)).build();
         assertEquals(4, ctl.run("drain", "--machine", "10.0.0.1", "--dry-run"));
-        assertTrue(ctl.output().contains("has no agent that could hand over"), ctl.output());
+        assertTrue(ctl.output().contains("cannot switch over without the agent"), ctl.output());
     }
 
     @Test

@@ -88,12 +88,14 @@ class GroupCheckCommandTest {
         assertEquals(1, ctl.run("group", "check"));
         assertEquals(
                 """
-                C/b: replica 2 lacks 1001 messages
-                C/c: replica 2 was last heard 13.6 s ago
+                C/b: replica 2 lags by 1001 messages
+                C/c: replica 2 sent its last heartbeat 13.6 s ago
                 """,
                 ctl.output());
         assertEquals(1, ctl.run("group", "check", "-o", "plain"));
-        assertEquals("C/b\treplica 2 lacks 1001 messages\nC/c\treplica 2 was last heard 13.6 s ago\n", ctl.output());
+        assertEquals(
+                "C/b\treplica 2 lags by 1001 messages\nC/c\treplica 2 sent its last heartbeat 13.6 s ago\n",
+                ctl.output());
     }
 
     @Test
@@ -112,20 +114,21 @@ class GroupCheckCommandTest {
                 behind("a", EVERYTHING.toBuilder().setMessages(900).setMs(4_000).setBytes(90_000));
         groups = List.of(group);
         assertEquals(0, ctl.run("group", "check", "a"));
-        assertTrouble("replica 2 lacks 900 messages", group, "--max-behind", "800");
-        assertTrouble("replica 2 last had everything 4.0 s ago, and lacks 87.9 KiB", group, "--max-age", "3s");
+        assertTrouble("replica 2 lags by 900 messages", group, "--max-behind", "800");
+        assertTrouble("replica 2 was last caught up 4.0 s ago, and lags by 87.9 KiB", group, "--max-age", "3s");
     }
 
     @Test
     void whatIsNotKnownIsNotTakenForWell() {
-        assertTrouble("replica 2 says nothing that tells how far it is behind", behind("a", SlaveLag.newBuilder()));
-        assertTrouble("replica 2 was never heard", group("a", replica(2).setSilentMs(-1)));
+        assertTrouble("replica 2 has an unknown lag", behind("a", SlaveLag.newBuilder()));
+        assertTrouble(
+                "replica 2 has not sent a heartbeat", group("a", replica(2).setSilentMs(-1)));
     }
 
     @Test
     void otherDataIsTrouble() {
         assertTrouble(
-                "replica 2 holds other data than its master: its log is longer by 2.3 MiB",
+                "replica 2 has diverged from its master: its commit log is longer by 2.3 MiB",
                 behind("a", SlaveLag.newBuilder().setAheadBytes(2_415_207).setSource(LagSource.HEARTBEATS)));
     }
 
@@ -135,7 +138,7 @@ class GroupCheckCommandTest {
                 .clearSyncStateSet()
                 .addSyncStateSet(1)
                 .build();
-        assertTrouble("replica 2 is not in the SyncStateSet, so it can't take over", outside);
+        assertTrouble("replica 2 is not in the SyncStateSet, so it cannot take over", outside);
         groups = List.of(outside.toBuilder()
                 .setReplicas(1, outside.getReplicas(1).toBuilder().setLearner(true))
                 .build());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectMasterReply;
+import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupView;
@@ -13,12 +14,14 @@ import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.Reason;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,7 @@ class GroupCommandTest {
             .build();
 
     private final List<OperatorRequest> asked = new CopyOnWriteArrayList<>();
+    private final List<ElectMasterRequest> elections = new CopyOnWriteArrayList<>();
     private volatile List<GroupDetails> groups = List.of(GROUP);
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
@@ -62,6 +66,7 @@ class GroupCommandTest {
     private ServerFrame.Builder answer(ClientFrame request) {
         ServerFrame.Builder ok = FakeController.status(StatusCode.OK, "");
         if (request.hasElectMaster()) {
+            elections.add(request.getElectMaster());
             return ok.setElectMaster(ElectMasterReply.newBuilder()
                     .setChanged(true)
                     .setGroup(GroupView.newBuilder().setMaster(2).setMasterEpoch(5)));
@@ -134,7 +139,7 @@ class GroupCommandTest {
                 """
                 C/broker-a is degraded
                 master 1 under masterEpoch 4; SyncStateSet [1] at epoch 9
-                the master's lease keeps others from being elected for 1800 ms, unless it is renewed
+                the master's lease blocks elections for another 1800 ms, unless it is renewed
 
                 ID  ADDRESS         ROLE           IN SYNC  ALIVE  HEARTBEAT   THROUGH  EPOCH  OFFSET  LAG  ELECTABLE
                 1   10.0.0.1:10911  master, agent  yes      yes    120 ms ago  n0       4      5000    -    yes
@@ -196,11 +201,11 @@ class GroupCommandTest {
         assertEquals(0, ctl.run("group", "elect", "broker-a", "--to", "2", "--dry-run"));
         assertEquals(
                 """
-                possible: it would become master
-                replica 1 at 10.0.0.1:10911: its log ends at 5000
-                replica 2 at 10.0.0.2:10911: its log ends at 4000
-                replica 2 lacks 1000 bytes that another one has: they would be lost
-                a replica of this group that has not been started yet may hold more: that would be lost as well
+                possible: replica 2 would become master
+                replica 1 at 10.0.0.1:10911: its commit log ends at 5000
+                replica 2 at 10.0.0.2:10911: its commit log ends at 4000
+                replica 2 lacks 1000 bytes that another replica has; that data would be lost
+                a replica that has not started yet may hold more messages, which would also be lost
                 """,
                 ctl.output());
     }
@@ -224,6 +229,95 @@ class GroupCommandTest {
         assertEquals("elected: broker 2 is master under masterEpoch 5\n", ctl.output());
     }
 
+    /** A group without a master, whose live replica 2 is outside the SyncStateSet. */
+    private static GroupDetails withoutMaster(UnaryOperator<ReplicaDetails.Builder> change) {
+        ReplicaDetails.Builder outsider = GROUP.getReplicas(1).toBuilder()
+                .setAlive(true)
+                .setNotElectable("it is not in the SyncStateSet")
+                .setNotElectableReason(Reason.newBuilder().setCode("NOT_IN_SET"));
+        return GROUP.toBuilder()
+                .setMaster(0)
+                .setReplicas(1, change.apply(outsider))
+                .build();
+    }
+
+    private int previewElection(String option) {
+        return ctl.run("group", "elect", "broker-a", "--to", "2", "--dry-run", option);
+    }
+
+    @Test
+    void mayLoseIsSentOnlyWithATargetAndAConfirmation() {
+        groups = List.of(withoutMaster(replica -> replica));
+
+        assertEquals(2, ctl.run("group", "elect", "broker-a", "--may-lose", "--yes"));
+        assertEquals(2, ctl.run("group", "elect", "broker-a", "--to", "2", "--may-lose"));
+        assertEquals(List.of(), elections);
+
+        assertEquals(0, ctl.run("group", "elect", "broker-a", "--to", "2", "--yes"));
+        assertEquals(0, ctl.run("group", "elect", "broker-a", "--to", "2", "--may-lose", "--yes"));
+        assertEquals(
+                List.of(false, true),
+                elections.stream().map(ElectMasterRequest::getMayLose).toList());
+        assertTrue(elections.stream().allMatch(sent -> sent.getDesignate() && sent.getBrokerId() == 2));
+    }
+
+    @Test
+    void theDryRunOfAnUncleanElectionNeedsMayLoseAndReportsTheLoss() {
+        groups = List.of(withoutMaster(replica -> replica));
+
+        assertEquals(4, previewElection("--yes"));
+        assertTrue(ctl.errors().contains("--may-lose --yes allows"), ctl.errors());
+        assertEquals(0, previewElection("--may-lose"));
+        assertEquals(
+                "possible: replica 2 would become master\nthe messages that replica 2 lacks would be lost\n",
+                ctl.output());
+        assertEquals(List.of(), elections);
+    }
+
+    @Test
+    void theDryRunReportsTheLossThatEnableElectUncleanMasterAllows() {
+        groups = List.of(withoutMaster(replica -> replica.clearNotElectable().clearNotElectableReason()));
+
+        assertEquals(0, previewElection("--output=json"));
+        assertTrue(ctl.output().contains("\"mayLoseMessages\" : true"), ctl.output());
+    }
+
+    @Test
+    void theDryRunRejectsWhatTheLeaderRejectsDespiteMayLose() {
+        groups = List.of(withoutMaster(replica -> replica.setDrained(true)));
+        assertEquals(4, previewElection("--may-lose"));
+        assertTrue(ctl.errors().contains("undrain"), ctl.errors());
+
+        groups = List.of(
+                withoutMaster(replica -> replica).toBuilder().setMaster(1).build());
+        assertEquals(4, previewElection("--may-lose"), "the master is alive");
+        assertTrue(ctl.errors().contains("not in the SyncStateSet"), ctl.errors());
+    }
+
+    @Test
+    void theBeginningsOfTheLogsAreShownOnceOneIsAboveZero() {
+        GroupDetails.Builder group = GROUP.toBuilder()
+                .setReplicas(0, GROUP.getReplicas(0).toBuilder().setMinOffset(0));
+        groups = List.of(group.build());
+        assertEquals(0, ctl.run("group", "describe", "broker-a"));
+        assertTrue(ctl.output().contains("EPOCH  OFFSET"), ctl.output());
+        assertEquals(0, ctl.run("group", "describe", "broker-a", "-o", "plain"));
+        String plain = ctl.output();
+
+        groups = List.of(group.setReplicas(
+                        1, GROUP.getReplicas(1).toBuilder().setMinOffset(4096).setLacksBacklog(true))
+                .build());
+        assertEquals(0, ctl.run("group", "describe", "broker-a"));
+        assertTrue(ctl.output().contains("EPOCH  BEGINS  OFFSET"), ctl.output());
+        assertTrue(ctl.output().contains("4      0       5000"), ctl.output());
+        assertTrue(ctl.output().contains("-      4096    -"), ctl.output());
+        assertTrue(ctl.output().contains("replica 2 begins at 4096, after unconsumed messages"), ctl.output());
+        assertEquals(0, ctl.run("group", "describe", "broker-a", "-o", "json"));
+        assertTrue(ctl.output().contains("\"minOffset\" : 4096"), ctl.output());
+        assertEquals(0, ctl.run("group", "describe", "broker-a", "-o", "plain"));
+        assertEquals(plain, ctl.output(), "scripts count columns");
+    }
+
     @Test
     void aRemovalMustBeMeantAndSayWhatItMeans() {
         assertEquals(2, ctl.run("group", "clean", "broker-a"));
@@ -234,7 +328,7 @@ class GroupCommandTest {
         assertEquals(0, ctl.run("group", "clean", "broker-a", "2", "--dry-run"));
         assertTrue(asked.get(asked.size() - 1).getCleanGroup().getDryRun());
         assertEquals(0, ctl.run("group", "clean", "broker-a", "2", "--yes"));
-        assertEquals("removed: replicas [2] of C/broker-a\n", ctl.output());
+        assertEquals("removed: replica [2] of C/broker-a\n", ctl.output());
         assertEquals(List.of(2L), asked.get(asked.size() - 1).getCleanGroup().getBrokerIdsList());
     }
 }

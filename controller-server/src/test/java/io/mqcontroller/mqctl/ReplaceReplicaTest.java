@@ -84,7 +84,7 @@ class ReplaceReplicaTest {
     @Test
     void whatIsInTheWayIsSaidAndNothingIsChanged() {
         assertInTheWay(NOT_REGISTERED, "has not registered yet");
-        assertInTheWay(COPYING, "not in the SyncStateSet yet: it lacks about 2.0 KiB");
+        assertInTheWay(COPYING, "not in the SyncStateSet yet: it lags by about 2.0 KiB");
         assertInTheWay(OLD_ALIVE, "stop its broker");
         assertInTheWay(OLD_IS_MASTER, "mqctl group switchover broker-a --to 3");
     }
@@ -108,7 +108,7 @@ class ReplaceReplicaTest {
     void askingAgainChangesNothing() {
         states.add(DONE);
         assertEquals(0, ctl.run("group", "replace", "broker-a", "1", "3", "--yes"), ctl::errors);
-        assertTrue(ctl.output().contains("was removed before"), ctl.output());
+        assertTrue(ctl.output().contains("already removed"), ctl.output());
         assertEquals(List.of(), removed);
     }
 
@@ -125,6 +125,6 @@ class ReplaceReplicaTest {
     void aTimeThatIsOverSaysHowFarItIs() {
         states.add(COPYING);
         assertEquals(1, ctl.run("group", "replace", "broker-a", "1", "3", "--yes", "--wait", "1ms"));
-        assertTrue(ctl.errors().contains("lacks about 2.0 KiB; nothing is removed"), ctl.errors());
+        assertTrue(ctl.errors().contains("lags by about 2.0 KiB; nothing was removed"), ctl.errors());
     }
 }

@@ -102,7 +102,7 @@ class SwitchOverCommandTest {
     @Test
     void aDryRunOnlySaysWhetherItIsPossible() {
         assertEquals(0, ctl.run("group", "switchover", "broker-a", "--to", "2", "--dry-run"));
-        assertEquals("possible: writes would pause until it has everything; it lacks 70 bytes now\n", ctl.output());
+        assertEquals("possible: writes would pause until replica 2 has caught up; it lags by 70 bytes\n", ctl.output());
         assertEquals(4, ctl.run("group", "switchover", "broker-a", "--to", "3", "--dry-run"));
         assertEquals(4, ctl.run("group", "switchover", "broker-a", "--to", "9", "--dry-run"));
         assertEquals(2, ctl.run("group", "switchover", "broker-a"));
@@ -137,6 +137,7 @@ class SwitchOverCommandTest {
         assertTrue(ctl.errors().contains("NEEDS_AGENT: "), ctl.errors());
         assertEquals(0, ctl.run("group", "switchover", "broker-a", "--to", "2", "--dry-run", "--may-lose"));
         assertEquals(
-                "possible: it would be elected at once, and what only the master has would be lost\n", ctl.output());
+                "possible: replica 2 would be elected immediately, and messages that only the master has would be lost\n",
+                ctl.output());
     }
 }

@@ -7,6 +7,7 @@ import io.mqcontroller.mqctl.group.MasterBalance.Move;
 import io.mqcontroller.mqctl.group.MasterBalance.Place;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
@@ -28,8 +29,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "balance",
         description = {
-            "Spreads masters over zones and machines, by planned switch-overs, one after the other. Nothing is lost.",
-            "Only brokers with an agent take part. Ctrl-C ends it after the switch-over that is under way."
+            "Spreads masters evenly over zones and machines, one switchover at a time. No message is lost.",
+            "Only brokers with the agent take part. Ctrl-C stops the command after the current switchover."
         })
 public final class BalanceCommand extends SessionCommand {
     /** For one switch-over, the pauses of {@link Waiting} included. */
@@ -38,13 +39,13 @@ public final class BalanceCommand extends SessionCommand {
     @Option(
             names = "--cluster",
             paramLabel = "CLUSTER",
-            description = "Only groups of this cluster of brokers. Default: all groups.")
+            description = "Balance only the groups of this broker cluster. Default: all groups.")
     private String cluster = "";
 
-    @Option(names = "--dry-run", description = "Only say which masters would move.")
+    @Option(names = "--dry-run", description = "Show which masters would move, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Needed without --dry-run.")
+    @Option(names = "--yes", description = "Confirm the switchovers. Required unless --dry-run is given.")
     private boolean yes;
 
     /** @param failure empty: it was made, or would be */
@@ -55,7 +56,7 @@ public final class BalanceCommand extends SessionCommand {
         if (!yes && !dryRun) {
             throw new CallException(
                     ExitCode.USAGE,
-                    "masters would move, which pauses writes for a moment each: --yes, or look by --dry-run");
+                    "each switchover briefly pauses writes to its group; add --yes to confirm, or --dry-run to preview");
         }
         List<GroupDetails> groups = Groups.all(session().controllers(), cluster);
         MasterBalance balance = new MasterBalance(groups);
@@ -84,10 +85,10 @@ public final class BalanceCommand extends SessionCommand {
                             }
                             Move move = moves.next();
                             made.add(new Made(move, switchOver(controllers, move)));
-                            return Optional.of(made.size() + " of " + plan.size() + " masters");
+                            return Optional.of(made.size() + " of " + Plural.count(plan.size(), "switchover"));
                         },
                         AT_MOST.multipliedBy(plan.size() + 1),
-                        "what was moved stays so, and \"mqctl balance\" again goes on");
+                        "completed switchovers stay in effect; run \"mqctl balance\" again to continue");
     }
 
     /** Empty, or why it was not done; what is in the way of one group is not in the way of others. */
@@ -137,7 +138,7 @@ public final class BalanceCommand extends SessionCommand {
                 .field("moves", made.stream().map(BalanceCommand::fields).toList());
         made.forEach(one -> report.line(line(one)));
         if (made.isEmpty()) {
-            report.line("nothing to move: no switch-over would spread masters better");
+            report.line("nothing to move: no switchover would improve the balance");
         }
         long fixed = groups.stream()
                 .filter(group -> GroupReports.masterOf(group)
@@ -146,13 +147,12 @@ public final class BalanceCommand extends SessionCommand {
                 .count();
         if (fixed > 0) {
             report.line(
-                    (fixed == groups.size() ? "no master has" : fixed + " of " + groups.size() + " masters have no")
-                            + (fixed == groups.size() ? " an agent" : " agent")
-                            + " that could hand over, so they stay; \"mqctl group switchover --may-lose\" moves one all the same");
+                    "skipped: " + Plural.count(fixed, "master")
+                            + " without the agent; \"mqctl group switchover --may-lose\" moves such a master, but may lose messages");
         }
         long drained = drained(groups);
         if (drained > 0) {
-            report.line("left out: " + drained + " drained replicas; \"mqctl undrain\" ends that");
+            report.line("skipped: " + Plural.count(drained, "drained replica") + "; \"mqctl undrain\" ends a drain");
         }
         return report.field("drainedReplicas", drained)
                 .field("mastersWithoutAgent", fixed)

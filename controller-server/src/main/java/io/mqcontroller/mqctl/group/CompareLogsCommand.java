@@ -14,9 +14,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description = {
-            "Has all slaves compare their logs with their master's now, and shows what came of it.",
-            "Slaves do it by themselves all the time, slowly; what differs is repaired at once. Exit code 1: a log is damaged, and"
-                    + " could not be repaired yet. It needs brokers with an agent."
+            "Compares the commit log of each slave with the master's now, repairs differences and shows the"
+                    + " result. Requires the agent.",
+            "Slaves also compare continuously, at a low rate. Exit code 1: a commit log is corrupt and could"
+                    + " not be repaired yet."
         })
 final class CompareLogsCommand extends SessionCommand {
     private static final long NEWEST_BYTES = 1L << 30;
@@ -24,14 +25,14 @@ final class CompareLogsCommand extends SessionCommand {
     @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
     private String name;
 
-    @Option(names = "--full", description = "The whole logs, not only the newest GiB; 64 MiB a second.")
+    @Option(names = "--full", description = "Compare the entire commit log, at 64 MiB/s. Default: the newest GiB.")
     private boolean full;
 
     @Option(
             names = "--limit",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "How long to wait for it. Default: 24h.")
+            description = "How long to wait for the result. Default: 24h.")
     private Duration limit = Duration.ofHours(24);
 
     @Override

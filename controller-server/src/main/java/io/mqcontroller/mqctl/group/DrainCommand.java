@@ -30,18 +30,19 @@ public final class DrainCommand {
         @Option(
                 names = "--machine",
                 paramLabel = "HOST",
-                description = "All replicas whose address has this host, as \"group describe\" shows it.")
+                description = "Select all replicas on this host, spelled as in \"mqctl group describe\".")
         private String machine = "";
 
-        @Option(names = "--group", paramLabel = "GROUP", description = "With --id: one replica of this group.")
+        @Option(names = "--group", paramLabel = "GROUP", description = "The group of the replica that --id selects.")
         private String group = "";
 
-        @Option(names = "--id", paramLabel = "ID", description = "With --group.")
+        @Option(names = "--id", paramLabel = "ID", description = "Select one replica of --group.")
         private long id;
 
         private void assertClear() throws CallException {
             if (machine.isEmpty() == group.isEmpty() || group.isEmpty() != (id == 0)) {
-                throw new CallException(ExitCode.USAGE, "give --machine HOST, or --group GROUP and --id ID");
+                throw new CallException(
+                        ExitCode.USAGE, "select the replicas with either --machine HOST, or --group GROUP and --id ID");
             }
         }
 
@@ -56,8 +57,10 @@ public final class DrainCommand {
             if (meant.isEmpty()) {
                 throw new CallException(
                         ExitCode.PRECONDITION,
-                        "no replica that is registered is "
-                                + (group.isEmpty() ? "on the machine " + machine : id + " of " + group));
+                        (group.isEmpty()
+                                        ? "no replica is registered on the machine " + machine
+                                        : "replica " + id + " of " + group + " is not registered")
+                                + "; \"mqctl group describe\" lists the replicas of a group");
             }
             return meant;
         }
@@ -112,8 +115,9 @@ public final class DrainCommand {
             name = "drain",
             description = {
                 "Moves masters off a replica or a machine before maintenance.",
-                "Until it is undrained it is master again only where nobody else can be.",
-                "Their masters are switched over, one after the other, without any loss; that goes on without this command."
+                "A drained replica is elected only if no other replica can be.",
+                "The controllers switch drained masters over one at a time, without loss, even after this"
+                        + " command has exited."
             })
     public static final class Begin extends SessionCommand {
 
@@ -126,10 +130,12 @@ public final class DrainCommand {
                 arity = "0..1",
                 fallbackValue = "5m",
                 converter = Session.TimeConverter.class,
-                description = "Wait until none of them is master any more, so long at most. Without TIME: 5m.")
+                description = "Wait up to TIME until no drained replica is master. Default TIME: 5m.")
         private Duration atMost = Duration.ZERO;
 
-        @Option(names = "--dry-run", description = "Only say which masters would move, and what is in the way now.")
+        @Option(
+                names = "--dry-run",
+                description = "Show which masters would move and what blocks them, and change nothing.")
         private boolean dryRun;
 
         @Override
@@ -146,7 +152,7 @@ public final class DrainCommand {
                         .until(
                                 Waiting.patiently(() -> left(ask(controllers, request))),
                                 atMost,
-                                "they stay drained, and the controllers go on with it; \"mqctl undrain\" ends that");
+                                "the replicas stay drained and the controllers keep trying; \"mqctl undrain\" cancels the drain");
                 reply = ask(controllers, request);
             }
             Report report = report("Drain", "drained", reply);
@@ -179,7 +185,7 @@ public final class DrainCommand {
 
     @Command(
             name = "undrain",
-            description = "Lets drained replicas be master again like all others; nothing is switched back.")
+            description = "Makes drained replicas eligible as master again. No master is moved back.")
     public static final class End extends SessionCommand {
 
         @Mixin

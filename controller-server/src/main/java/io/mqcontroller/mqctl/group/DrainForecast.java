@@ -46,10 +46,10 @@ final class DrainForecast {
 
     private static String effect(ReplicaDetails master, List<Long> heirs) {
         if (!master.getAgent()) {
-            return "; it is master, and has no agent that could hand over";
+            return "; it is master, and cannot switch over without the agent";
         }
         return heirs.isEmpty()
-                ? "; it is master, and nobody could take over now"
-                : "; it is master, and could hand over to " + heirs;
+                ? "; it is master, and no other replica can take over now"
+                : "; it is master, and could switch over to " + heirs;
     }
 }

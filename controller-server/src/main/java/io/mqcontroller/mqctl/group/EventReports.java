@@ -53,7 +53,7 @@ public final class EventReports {
             fields.add(fields(event));
         }
         Report report = new Report("Events").field("events", fields).table(table);
-        return events.isEmpty() ? report.line("Nothing is known to have happened.") : report;
+        return events.isEmpty() ? report.line("No events are recorded.") : report;
     }
 
     /** One event as a line. */

@@ -65,7 +65,8 @@ public final class Events {
         if (told.isEmpty()) {
             throw new CallException(
                     ExitCode.UNAVAILABLE,
-                    "no controller tells its history" + (refusal.isEmpty() ? "; is one of them up?" : refusal));
+                    "no controller returned its events"
+                            + (refusal.isEmpty() ? "; check the controllers with \"mqctl status\"" : refusal));
         }
         return told;
     }

@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "events",
         description = {
-            "Shows the history of elections, of changes of sets, and of what operators did, with cause and duration.",
-            "Each controller remembers what it has seen since it started; this puts together what all of them know."
+            "Shows the history of elections, SyncStateSet changes and operator actions, with their cause and"
+                    + " duration.",
+            "Each controller keeps the events since its own start; this command merges them."
         })
 public final class EventsCommand extends SessionCommand {
     private static final int DEFAULT_LIMIT = 50;
@@ -25,29 +26,29 @@ public final class EventsCommand extends SessionCommand {
     /** Controllers tell no more at once. */
     private static final int MOST = 500;
 
-    @Parameters(paramLabel = "GROUP", arity = "0..1", description = "Only of this group.")
+    @Parameters(paramLabel = "GROUP", arity = "0..1", description = "Show only the events of this group.")
     private String group = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many, the newest ones. Default: 50.")
+    @Option(names = "--limit", paramLabel = "N", description = "Show the newest N events. Default: 50.")
     private Integer limit;
 
-    @Option(names = "--inputs", description = "Also what was known of each replica when an election was decided.")
+    @Option(names = "--inputs", description = "Also show the state of each replica when an election was decided.")
     private boolean inputs;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description =
-                    "Only events since then: 10m, 2h, or a time of day like 01:15, or 2026-11-21T01:15. Without --limit: all of them.")
+            description = "Show only events since TIME: a duration (10m, 2h), a time of day (01:15) or a date and time"
+                    + " (2026-11-21T01:15). Raises the default of --limit to 500.")
     private String since = "";
 
-    @Option(names = "--follow", description = "Go on with each event as it comes, until Ctrl-C.")
+    @Option(names = "--follow", description = "Keep printing new events until Ctrl-C.")
     private boolean follow;
 
     @Override
     public Integer call() throws CallException {
         if (limit != null && limit < 1) {
-            throw new CallException(ExitCode.USAGE, "--limit is 1 or more");
+            throw new CallException(ExitCode.USAGE, "--limit must be at least 1");
         }
         long sinceMs = since.isEmpty() ? 0 : PointInTime.parse(since, ZonedDateTime.now(ZoneId.systemDefault()));
         int wanted = limit != null ? limit : since.isEmpty() ? DEFAULT_LIMIT : MOST;

@@ -4,6 +4,7 @@ import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.config.ConfigChange;
 import io.mqcontroller.mqctl.config.ConfigInForce;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -18,7 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "expect",
         description = {
-            "Says how many replicas a group is meant to have. With 1 it is no problem that nothing could take over.",
+            "Declares how many replicas a group should have. With 1, the lack of a slave is not reported as"
+                    + " a problem.",
             "Changes the key groupsWithOneReplica on all controllers."
         })
 final class ExpectCommand extends SessionCommand {
@@ -27,14 +29,14 @@ final class ExpectCommand extends SessionCommand {
     @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
     private String name;
 
-    @Option(names = "--replicas", paramLabel = "N", required = true, description = "1, or several.")
+    @Option(names = "--replicas", paramLabel = "N", required = true, description = "Either \"1\" or \"several\".")
     private String replicas;
 
     @Override
     public Integer call() throws CallException {
         boolean one = replicas.equals("1");
         if (!one && !replicas.equals("several")) {
-            throw new CallException(ExitCode.USAGE, "--replicas is 1 or several");
+            throw new CallException(ExitCode.USAGE, "invalid --replicas \"" + replicas + "\"; expected 1 or several");
         }
         Controllers controllers = session().controllers();
         String group = Groups.name(Groups.named(controllers, name).getGroup());
@@ -48,16 +50,25 @@ final class ExpectCommand extends SessionCommand {
             names.add(group);
         }
         String value = String.join(",", names);
-        boolean all = new ConfigChange(KEY, value)
-                .make(controllers, controllers.discover(), false).stream().allMatch(Controllers::isOk);
+        List<String> failures = new ConfigChange(KEY, value)
+                .make(controllers, controllers.discover(), false).stream()
+                        .filter(answer -> !Controllers.isOk(answer))
+                        .map(answer -> answer.endpoint() + ": "
+                                + (answer.isThere() ? answer.frame().getStatus().getMessage() : answer.failure()))
+                        .toList();
+        boolean all = failures.isEmpty();
         session()
                 .print(new Report("ExpectedReplicas")
                         .field("group", group)
                         .field("replicas", replicas)
                         .field("changed", all)
                         .line(group
-                                + (one ? " is meant to have one replica" : " is meant to have several replicas")
-                                + (all ? "" : "; some controllers did not take it: again, please")));
+                                + (one ? " is expected to have one replica" : " is expected to have several replicas")
+                                + (all
+                                        ? ""
+                                        : ", but " + Plural.count(failures.size(), "controller")
+                                                + " did not confirm the change (" + String.join("; ", failures)
+                                                + "); run the command again")));
         return (all ? ExitCode.OK : ExitCode.FAILED).number();
     }
 }

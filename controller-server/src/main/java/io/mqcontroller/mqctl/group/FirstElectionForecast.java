@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import java.util.ArrayList;
@@ -30,17 +31,17 @@ final class FirstElectionForecast {
                     replica.getMaxOffset() < 0 ? null : replica.getMaxOffset()));
             report.line("replica " + replica.getBrokerId() + " at " + replica.getAddress()
                     + (replica.getMaxOffset() < 0
-                            ? ": it is not known where its log ends"
-                            : ": its log ends at " + replica.getMaxOffset()));
+                            ? ": the end of its commit log is unknown"
+                            : ": its commit log ends at " + replica.getMaxOffset()));
         }
         report.field("replicas", replicas).field("lacksBytes", lacks);
         if (lacks > 0) {
             report.line(
-                    "replica " + target + " lacks " + lacks + " bytes that another one has: they would be lost",
+                    "replica " + target + " lacks " + Plural.count(lacks, "byte")
+                            + " that another replica has; that data would be lost",
                     Tone.BAD);
         }
         report.line(
-                "a replica of this group that has not been started yet may hold more: that would be lost as well",
-                Tone.WARNING);
+                "a replica that has not started yet may hold more messages, which would also be lost", Tone.WARNING);
     }
 }

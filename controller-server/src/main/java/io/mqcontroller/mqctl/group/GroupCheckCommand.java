@@ -6,6 +6,7 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = {
             "Checks that each group has a master, and that its slaves are alive, keep up and could take over.",
-            "Exit code 0: all groups are well, 1: some are not, with a line for each of these, or there is none."
+            "Exit codes: 0 all groups are healthy, 1 a group is unhealthy or no group exists. Prints a line"
+                    + " for each unhealthy group."
         })
 final class GroupCheckCommand extends SessionCommand {
 
@@ -37,7 +39,7 @@ final class GroupCheckCommand extends SessionCommand {
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
             description = {
-                "How old a heartbeat may be, and how long ago a slave may have had everything that its master has.",
+                "The maximum age of a heartbeat, and the maximum time since a slave was last caught up.",
                 "Default: 5s."
             })
     private Duration maxAge = Duration.ofSeconds(5);
@@ -46,7 +48,7 @@ final class GroupCheckCommand extends SessionCommand {
             names = "--max-behind",
             paramLabel = "MESSAGES",
             description = {
-                "How many messages a slave may lack. Where the master has no agent they are not known, and only the time counts.",
+                "The maximum lag of a slave, in messages. Applies only if the master runs the agent.",
                 "Default: 1000."
             })
     private long maxBehind = 1000;
@@ -95,8 +97,8 @@ final class GroupCheckCommand extends SessionCommand {
     private List<String> troublesOf(GroupDetails group) {
         List<String> troubles = new ArrayList<>();
         switch (GroupReports.stateOf(group)) {
-            case NEW -> troubles.add("it has not had a master yet");
-            case NO_MASTER -> troubles.add("it has no master that is alive");
+            case NEW -> troubles.add("the group has not elected its first master yet");
+            case NO_MASTER -> troubles.add("the group has no live master");
             default -> {
                 // Its replicas tell.
             }
@@ -116,29 +118,30 @@ final class GroupCheckCommand extends SessionCommand {
     /** The first thing that is wrong with it: the others follow from that, as a rule. */
     private String troubleOf(GroupDetails group, ReplicaDetails replica) {
         if (replica.getSilentMs() < 0) {
-            return "was never heard";
+            return "has not sent a heartbeat";
         } else if (!replica.getAlive() || replica.getSilentMs() > maxAge.toMillis()) {
-            return "was last heard " + Cell.duration(replica.getSilentMs()).shown() + " ago";
+            return "sent its last heartbeat "
+                    + Cell.duration(replica.getSilentMs()).shown() + " ago";
         } else if (replica.getBrokerId() == group.getMaster() || group.getMaster() == 0) {
             return "";
         }
         SlaveLag lag = SlaveLagText.of(group, replica);
         if (lag.getAheadBytes() > 0) {
-            return "holds other data than its master: its log is longer by "
+            return "has diverged from its master: its commit log is longer by "
                     + Cell.bytes(lag.getAheadBytes()).shown();
         } else if (lag.getSource() == LagSource.NOT_CONNECTED) {
             return "is not connected to its master";
         } else if (!lag.hasBytes()) {
-            return "says nothing that tells how far it is behind";
+            return "has an unknown lag";
         } else if (lag.getMessages() > maxBehind) {
-            return "lacks " + lag.getMessages() + " messages";
+            return "lags by " + Plural.count(lag.getMessages(), "message");
         } else if (lag.getMs() > maxAge.toMillis()) {
-            return "last had everything " + Cell.duration(lag.getMs()).shown() + " ago, and lacks "
+            return "was last caught up " + Cell.duration(lag.getMs()).shown() + " ago, and lags by "
                     + Cell.bytes(lag.getBytes()).shown();
         }
         boolean inPlace = replica.getLearner() || group.getSyncStateSetList().contains(replica.getBrokerId());
         if (!inPlace) {
-            return "is not in the SyncStateSet, so it can't take over";
+            return "is not in the SyncStateSet, so it cannot take over";
         }
         boolean unfit = GroupReports.lacksSuccessor(group) && !replica.getLearner();
         return unfit ? "is unfit to take over, and no other slave is fit; see mqctl group describe" : "";

@@ -4,6 +4,7 @@ import io.mqcontroller.mqctl.client.CommandGroup;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectMasterReply;
@@ -35,23 +36,24 @@ import picocli.CommandLine.Parameters;
             ReplaceReplicaCommand.class,
             ExpectCommand.class
         },
-        description = "Shows groups of brokers; elects and switches over masters; repairs and removes replicas.")
+        description = "Shows broker groups, elects and switches masters, and repairs and removes replicas.")
 public final class GroupCommand extends CommandGroup {
-    static final String GROUP = "The group; with its cluster, as cluster/group, if several have one of this name.";
+    static final String GROUP = "The group's name. Use CLUSTER/GROUP if several clusters have a group of this name.";
 
-    @Command(name = "list", description = "Shows all groups: who is master, who is in sync, who is alive.")
+    @Command(name = "list", description = "Lists all groups with their master, SyncStateSet and state.")
     static final class ListAll extends SessionCommand {
 
-        @Option(names = "--cluster", paramLabel = "NAME", description = "Only groups of this cluster of brokers.")
+        @Option(names = "--cluster", paramLabel = "NAME", description = "List only the groups of this broker cluster.")
         private String cluster = "";
 
-        @Option(names = "--troubled", description = "Only groups that are not ok.")
+        @Option(names = "--troubled", description = "List only the groups that are not ok.")
         private boolean troubled;
 
         @Option(
                 names = "--sort",
                 paramLabel = "BY",
-                description = "${COMPLETION-CANDIDATES}. Default: severity for people, name for scripts.")
+                description =
+                        "The sort order: ${COMPLETION-CANDIDATES}. Default: severity with -o table, otherwise name.")
         private GroupOrder order;
 
         @Override
@@ -83,7 +85,7 @@ public final class GroupCommand extends CommandGroup {
     @Command(
             name = "describe",
             description =
-                    "Shows one group with each replica: how far it is, when it was heard, why it can't be elected.")
+                    "Shows a group and its replicas: offsets, lag, last heartbeat, and why a replica is not electable.")
     static final class Describe extends SessionCommand {
 
         @Parameters(paramLabel = "GROUP", description = GROUP)
@@ -99,28 +101,26 @@ public final class GroupCommand extends CommandGroup {
     @Command(
             name = "elect",
             description = {
-                "Elects a master: the best one if the group needs one, or the one that is named.",
-                "If a master takes writes by its lease, this waits until the lease is over."
+                "Elects a master: the replica that --to names, or the best candidate if the group needs a master.",
+                "If the current master holds a lease, the election waits until the lease expires."
             })
     static final class Elect extends SessionCommand {
 
         @Parameters(paramLabel = "GROUP", description = GROUP)
         private String name;
 
-        @Option(names = "--to", paramLabel = "ID", description = "This replica or nobody.")
+        @Option(names = "--to", paramLabel = "ID", description = "Elect this replica, or fail.")
         private long target;
 
-        @Option(names = "--dry-run", description = "Only say what would happen.")
+        @Option(names = "--dry-run", description = "Show what would happen, and change nothing.")
         private boolean dryRun;
 
         @Option(
                 names = "--may-lose",
-                description = "With --to: also a replica that lacks messages, which are lost then. Needs --yes.")
+                description = "Allow a replica that lacks messages; those messages are lost. Requires --to and --yes.")
         private boolean mayLose;
 
-        @Option(
-                names = "--yes",
-                description = "Do it although a master that is alive loses its role, or with --may-lose.")
+        @Option(names = "--yes", description = "Confirm replacing a live master, or confirm --may-lose.")
         private boolean yes;
 
         @Override
@@ -128,8 +128,8 @@ public final class GroupCommand extends CommandGroup {
             if (mayLose && (target == 0 || !yes && !dryRun)) {
                 throw new CallException(
                         ExitCode.USAGE,
-                        "--may-lose gives up the acknowledged messages that the new master lacks: name it with --to, and"
-                                + " give --yes if that is meant");
+                        "--may-lose discards the acknowledged messages that the new master lacks; name the replica with"
+                                + " --to, and add --yes to confirm");
             }
             Controllers controllers = session().controllers();
             GroupDetails before = Groups.named(controllers, name);
@@ -144,16 +144,16 @@ public final class GroupCommand extends CommandGroup {
             if (replaces && !yes) {
                 throw new CallException(
                         ExitCode.USAGE,
-                        "the master " + before.getMaster() + " of " + Groups.name(before.getGroup())
-                                + " is alive; it would lose its role, and writes would pause"
+                        "master " + before.getMaster() + " of " + Groups.name(before.getGroup())
+                                + " is alive; the election would replace it and pause writes"
                                 + whatIsLost(before)
-                                + ": give --yes if that is meant");
+                                + "; add --yes to confirm");
             }
             ElectMasterReply elected = session()
                     .onInterrupt()
                     .during(
-                            () -> "what was asked for goes on; \"mqctl group describe " + name
-                                    + "\" shows who is master",
+                            () -> "the election may still complete; \"mqctl group describe " + name
+                                    + "\" shows the current master",
                             () -> controllers
                                     .askLeader(true, () -> ClientFrame.newBuilder()
                                             .setElectMaster(ElectMasterRequest.newBuilder()
@@ -174,7 +174,7 @@ public final class GroupCommand extends CommandGroup {
         private static String whatIsLost(GroupDetails group) {
             boolean agent =
                     GroupReports.masterOf(group).map(ReplicaDetails::getAgent).orElse(false);
-            return agent ? "" : "; it has no agent that could wait, so messages that only the master has would be LOST";
+            return agent ? "" : "; it runs without the agent, so messages that only the master has would be LOST";
         }
 
         private Report report(boolean changed, long master, int masterEpoch) {
@@ -186,25 +186,32 @@ public final class GroupCommand extends CommandGroup {
                             + masterEpoch);
         }
 
-        /** Whether the target could be elected only because a loss is allowed; throws if it could not be elected. */
+        /** Whether electing the target may lose messages; throws if it could not be elected. */
         private boolean loses(GroupDetails group, boolean replaces) throws CallException {
             ReplicaDetails replica = group.getReplicasList().stream()
                     .filter(one -> one.getBrokerId() == target)
                     .findFirst()
-                    .orElseThrow(
-                            () -> new CallException(ExitCode.PRECONDITION, "replica " + target + " is not registered"));
+                    .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, target)));
+            if (replica.getDrained() && target != group.getMaster()) {
+                throw new CallException(
+                        ExitCode.PRECONDITION, "replica " + target + " is being drained; undrain it first");
+            }
             boolean unclean = !replaces
                     && Set.of("NOT_IN_SET", "LOG_LOST")
                             .contains(replica.getNotElectableReason().getCode());
             if (!replica.getNotElectable().isEmpty() && !(mayLose && unclean)) {
                 throw new CallException(
                         ExitCode.PRECONDITION,
-                        "replica " + target + " can't become master: " + replica.getNotElectable());
+                        "replica " + target + " cannot become master: " + replica.getNotElectable()
+                                + (unclean ? "; --may-lose --yes allows the loss" : ""));
             }
             if (replaces && replica.getLacksBacklog() && !mayLose) {
                 throw new CallException(ExitCode.PRECONDITION, GroupReports.lacksBacklog(replica));
             }
-            return unclean || target != group.getMaster() && replica.getLacksBacklog();
+            // With enableElectUncleanMaster, the leader reports such a replica as electable.
+            boolean outsideSet =
+                    group.getEverElected() && !group.getSyncStateSetList().contains(target);
+            return unclean || outsideSet || target != group.getMaster() && replica.getLacksBacklog();
         }
 
         private int foresee(GroupDetails group, boolean replaces) throws CallException {
@@ -212,9 +219,11 @@ public final class GroupCommand extends CommandGroup {
                 throw new CallException(ExitCode.PRECONDITION, group.getTrouble());
             }
             boolean loses = target != 0 && loses(group, replaces);
-            String effect = "the master stays as it is, if it is alive";
+            String effect = "a live master would keep its role";
             if (target != 0) {
-                effect = target == group.getMaster() ? "it is master already" : "it would become master";
+                effect = target == group.getMaster()
+                        ? "replica " + target + " is already master"
+                        : "replica " + target + " would become master";
             }
             Report report = new Report("ElectionForeseen")
                     .field("possible", true)
@@ -228,11 +237,12 @@ public final class GroupCommand extends CommandGroup {
                 report.line("the messages that replica " + target + " lacks would be lost", Tone.BAD);
             }
             if (replaces && group.getLeaseLeftMs() > 0) {
-                report.line("writes would pause, for up to " + group.getLeaseLeftMs() + " ms by the master's lease");
+                report.line("writes would pause for up to " + group.getLeaseLeftMs()
+                        + " ms, until the master's lease expires");
             }
             if (replaces && !whatIsLost(group).isEmpty()) {
                 report.line(
-                        "the master has no agent that could wait: messages that only it has would be lost", Tone.BAD);
+                        "the master runs without the agent: messages that only the master has would be lost", Tone.BAD);
             }
             if (target != 0 && !group.getEverElected()) {
                 FirstElectionForecast.addTo(report, group, target);
@@ -245,40 +255,46 @@ public final class GroupCommand extends CommandGroup {
     @Command(
             name = "clean",
             description = {
-                "Removes replicas that are gone for good, or with --all the whole group.",
-                "Ids and epochs are never given out again. A master that is alive is never removed."
+                "Permanently removes replicas, or with --all the entire group.",
+                "Ids and epochs are never reused. A live master is never removed."
             })
     static final class Clean extends SessionCommand {
 
         @Parameters(index = "0", paramLabel = "GROUP", description = GROUP)
         private String name;
 
-        @Parameters(index = "1..*", arity = "0..*", paramLabel = "ID", description = "Replicas to remove.")
+        @Parameters(
+                index = "1..*",
+                arity = "0..*",
+                paramLabel = "ID",
+                description = "The ids of the replicas to remove.")
         private List<Long> ids = List.of();
 
-        @Option(names = "--all", description = "The whole group.")
+        @Option(names = "--all", description = "Remove the entire group.")
         private boolean all;
 
-        @Option(names = "--include-living", description = "Also replicas that are alive.")
+        @Option(names = "--include-living", description = "Also remove replicas that are alive.")
         private boolean includeLiving;
 
-        @Option(names = "--dry-run", description = "Only say whether it is possible.")
+        @Option(names = "--dry-run", description = "Check whether the removal is possible, and change nothing.")
         private boolean dryRun;
 
-        @Option(names = "--yes", description = "Do it; without this nothing is removed.")
+        @Option(names = "--yes", description = "Confirm the removal. Required unless --dry-run is given.")
         private boolean yes;
 
         @Override
         public Integer call() throws CallException {
             if (ids.isEmpty() != all) {
-                throw new CallException(ExitCode.USAGE, "name the replicas to remove, or give --all; not both");
+                throw new CallException(ExitCode.USAGE, "give either the ids of the replicas to remove, or --all");
             }
             Controllers controllers = session().controllers();
             GroupDetails group = Groups.named(controllers, name);
-            String what = (all ? "all of " : "replicas " + ids + " of ") + Groups.name(group.getGroup());
+            String what = (all ? "all of " : Plural.form(ids.size(), "replica ", "replicas ") + ids + " of ")
+                    + Groups.name(group.getGroup());
             if (!dryRun && !yes) {
                 throw new CallException(
-                        ExitCode.USAGE, what + " would be removed for good: give --yes if that is meant, or --dry-run");
+                        ExitCode.USAGE,
+                        what + " would be removed permanently; add --yes to confirm, or --dry-run to preview");
             }
             controllers.askLeader(!dryRun, () -> ClientFrame.newBuilder()
                     .setOperator(OperatorRequest.newBuilder()

@@ -181,9 +181,9 @@ public final class GroupReports {
                 + group.getMasterEpoch() + "; SyncStateSet " + setOf(group) + " at epoch "
                 + group.getSyncStateSetEpoch());
         if (group.getLeaseGivenBack()) {
-            report.line("the master has given its lease back: it takes no writes any more under this epoch");
+            report.line("the master has released its lease and accepts no more writes in this epoch");
         } else if (group.getLeaseLeftMs() > 0) {
-            report.line("the master's lease keeps others from being elected for " + group.getLeaseLeftMs()
+            report.line("the master's lease blocks elections for another " + group.getLeaseLeftMs()
                     + " ms, unless it is renewed");
         }
         if (!group.getTrouble().isEmpty()) {
@@ -198,7 +198,7 @@ public final class GroupReports {
         group.getReplicasList().stream()
                 .filter(LogCheck::isDamaged)
                 .forEach(replica -> report.line(
-                        "the log of replica " + replica.getBrokerId() + " is damaged: "
+                        "the commit log of replica " + replica.getBrokerId() + " is corrupt: "
                                 + replica.getLogComparison().getDamage(),
                         Tone.BAD));
         group.getReplicasList().stream()

@@ -36,11 +36,11 @@ public final class Groups {
                         .setBrokerName(name.substring(slash + 1)));
         if (found.isEmpty()) {
             throw new CallException(
-                    ExitCode.PRECONDITION, "no group is called " + name + "; \"mqctl group list\" shows all");
+                    ExitCode.PRECONDITION, "unknown group \"" + name + "\"; \"mqctl group list\" lists all groups");
         } else if (found.size() > 1) {
             throw new CallException(
                     ExitCode.USAGE,
-                    name + " is a group of several clusters; say which: "
+                    "several clusters have a group \"" + name + "\"; specify one of "
                             + found.stream()
                                     .map(group -> name(group.getGroup()))
                                     .collect(Collectors.joining(", ")));
@@ -50,6 +50,11 @@ public final class Groups {
 
     static String name(GroupName group) {
         return group.getCluster() + "/" + group.getBrokerName();
+    }
+
+    static String unknownReplica(GroupDetails group, long id) {
+        String name = name(group.getGroup());
+        return "replica " + id + " is not registered; \"mqctl group describe " + name + "\" lists the replicas";
     }
 
     private static List<GroupDetails> ask(Controllers controllers, GroupsRequest.Builder request) throws CallException {

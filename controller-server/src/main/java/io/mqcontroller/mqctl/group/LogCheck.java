@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
 
 /** Orders slaves to compare their logs with their master's, waits for the results, and renders them. */
 final class LogCheck {
-    private static final String NOT_COMPARED = "only where the logs end can be seen from outside";
 
     private final Session session;
     private final Controllers controllers;
@@ -61,15 +60,17 @@ final class LogCheck {
         if (orders.isEmpty()) {
             throw new CallException(
                     ExitCode.PRECONDITION,
-                    (id == 0 ? "no slave of " + name : "replica " + id + " of " + name)
-                            + " has an agent that compares logs and is alive; " + NOT_COMPARED
-                            + ": mqctl group describe " + name);
+                    "cannot compare commit logs: "
+                            + (id == 0 ? name + " has no" : "replica " + id + " of " + name + " is not a")
+                            + " live slave with the agent; \"mqctl group describe " + name
+                            + "\" shows where each commit log ends");
         }
         session.waiting()
                 .until(
                         Waiting.patiently(() -> progress(Groups.named(controllers, name), orders)),
                         atMost,
-                        "the comparison goes on; mqctl group describe " + name + " shows what comes of it");
+                        "the comparison continues; \"mqctl group describe " + name
+                                + "\" reports any corruption that it finds");
         return Groups.named(controllers, name);
     }
 
@@ -86,7 +87,7 @@ final class LogCheck {
                 throw new CallException(
                         ExitCode.FAILED,
                         "replica " + replica.getBrokerId() + " is " + (replica.getAlive() ? "master" : "not alive")
-                                + " now; ask again when there is a master that it follows");
+                                + " now, so the comparison stopped; retry when it is a live slave");
             }
             left.add("replica " + replica.getBrokerId() + ": " + Units.bytes(log.getComparedBytes()) + " of "
                     + Units.bytes(log.getTotalBytes()));
@@ -127,8 +128,8 @@ final class LogCheck {
             return Cell.of("master's");
         }
         return replica.getLogComparison().getState() == LogState.LOG_COMPARED
-                ? Cell.of("as the master's", Tone.GOOD)
-                : Cell.of("not compared: " + NOT_COMPARED, Tone.WARNING);
+                ? new Cell("matches the master", "as the master's", Tone.GOOD)
+                : Cell.of("not compared: only its end offset is known", Tone.WARNING);
     }
 
     /** For programs. */

@@ -40,7 +40,7 @@ final class PointInTime {
         } catch (DateTimeParseException e) {
             throw new CallException(
                     ExitCode.USAGE,
-                    "\"" + text + "\" is no time; right are for instance 10m, 2h, 01:15, 2026-11-21T01:15");
+                    "invalid time \"" + text + "\"; expected a value such as 10m, 2h, 01:15 or 2026-11-21T01:15");
         }
     }
 }

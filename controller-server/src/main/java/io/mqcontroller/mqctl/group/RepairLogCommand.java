@@ -16,25 +16,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "repair",
         description = {
-            "Has a slave compare its whole log with its master's now, and copy again what is damaged.",
-            "Exit code 1: it is damaged still; what is in the way is shown."
+            "Compares a slave's entire commit log with the master's now, and replicates corrupt ranges again.",
+            "Exit code 1: the commit log is still corrupt; the output gives the reason."
         })
 final class RepairLogCommand extends SessionCommand {
 
     @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
     private String name;
 
-    @Option(names = "--id", paramLabel = "ID", required = true, description = "The slave.")
+    @Option(names = "--id", paramLabel = "ID", required = true, description = "The id of the slave.")
     private long id;
 
     @Option(
             names = "--limit",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "How long to wait for it. Default: 24h.")
+            description = "How long to wait for the result. Default: 24h.")
     private Duration limit = Duration.ofHours(24);
 
-    @Option(names = "--dry-run", description = "Only show what is known to be damaged.")
+    @Option(names = "--dry-run", description = "Show the known corruption, and change nothing.")
     private boolean dryRun;
 
     @Override
@@ -45,9 +45,9 @@ final class RepairLogCommand extends SessionCommand {
             throw new CallException(
                     ExitCode.PRECONDITION,
                     "replica " + id
-                            + " is the master, with whose log the others are compared. If it is damaged, let another one"
-                            + " take over (mqctl group switchover " + name
-                            + " --to ID); it then repairs its log as a slave");
+                            + " is the master, and only a slave can be repaired. If its commit log is corrupt, switch over"
+                            + " (mqctl group switchover " + name
+                            + " --to ID); the replica then repairs its commit log as a slave");
         }
         if (!dryRun) {
             group = new LogCheck(session(), name).run(id, 0, limit);
@@ -61,6 +61,6 @@ final class RepairLogCommand extends SessionCommand {
         return group.getReplicasList().stream()
                 .filter(one -> one.getBrokerId() == id)
                 .findFirst()
-                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, "replica " + id + " is not registered"));
+                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, id)));
     }
 }

@@ -23,19 +23,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replace",
         description = {
-            "Removes a replica for good as soon as another one, which was started in its place, has all that it had.",
-            "Start an empty broker in the group first: it gets an id of its own, and copies the master's log. Nothing is changed"
-                    + " before the new one is in the SyncStateSet and the old one is gone."
+            "Permanently removes a replica once its replacement is in sync.",
+            "First start a broker with an empty store in the group; it gets a new id and replicates the"
+                    + " master's commit log. Nothing changes until the new replica is in the SyncStateSet and the old"
+                    + " replica is down."
         })
 final class ReplaceReplicaCommand extends SessionCommand {
 
     @Parameters(index = "0", paramLabel = "GROUP", description = GroupCommand.GROUP)
     private String name;
 
-    @Parameters(index = "1", paramLabel = "OLD", description = "The id of the replica that goes.")
+    @Parameters(index = "1", paramLabel = "OLD", description = "The id of the replica to remove.")
     private long old;
 
-    @Parameters(index = "2", paramLabel = "NEW", description = "The id of the replica that takes its place.")
+    @Parameters(index = "2", paramLabel = "NEW", description = "The id of its replacement.")
     private long replacement;
 
     @Option(
@@ -44,19 +45,19 @@ final class ReplaceReplicaCommand extends SessionCommand {
             arity = "0..1",
             fallbackValue = "1h",
             converter = Session.TimeConverter.class,
-            description = "Wait until it is possible, so long at most, and say how far it is. Without TIME: 1h.")
+            description = "Wait up to TIME until the removal is possible, and show progress. Default TIME: 1h.")
     private Duration atMost = Duration.ZERO;
 
-    @Option(names = "--dry-run", description = "Only say whether it is possible now.")
+    @Option(names = "--dry-run", description = "Check whether the removal is possible now, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Do it; without this nothing is changed.")
+    @Option(names = "--yes", description = "Confirm the removal. Required unless --dry-run is given.")
     private boolean yes;
 
     @Override
     public Integer call() throws CallException {
         if (old == replacement) {
-            throw new CallException(ExitCode.USAGE, "a replica can't take its own place");
+            throw new CallException(ExitCode.USAGE, "a replica cannot replace itself; OLD and NEW must differ");
         }
         Controllers controllers = session().controllers();
         GroupDetails group = Groups.named(controllers, name);
@@ -64,7 +65,7 @@ final class ReplaceReplicaCommand extends SessionCommand {
             throw new CallException(
                     ExitCode.USAGE,
                     "replica " + old + " of " + Groups.name(group.getGroup())
-                            + " would be removed for good: give --yes if that is meant, or --dry-run");
+                            + " would be removed permanently; add --yes to confirm, or --dry-run to preview");
         }
         if (dryRun || atMost.isZero()) {
             assertPossible(group);
@@ -74,8 +75,8 @@ final class ReplaceReplicaCommand extends SessionCommand {
                     .until(
                             Waiting.patiently(() -> hindrance(Groups.named(controllers, name))),
                             atMost,
-                            "nothing is removed, and replica " + replacement
-                                    + " goes on as it does; ask again when you like");
+                            "nothing was removed, and replica " + replacement
+                                    + " is unaffected; the command is safe to run again");
         }
         boolean there = replica(Groups.named(controllers, name), old).isPresent();
         if (!dryRun && there) {
@@ -102,8 +103,7 @@ final class ReplaceReplicaCommand extends SessionCommand {
 
     private Report report(GroupDetails group, boolean there) {
         String what = "replica " + old + " of " + Groups.name(group.getGroup());
-        String done =
-                there ? "removed: " + what + ", in whose place there is " + replacement : "was removed before: " + what;
+        String done = there ? "removed: " + what + ", replaced by replica " + replacement : "already removed: " + what;
         return new Report("Replacement")
                 .field("group", Groups.name(group.getGroup()))
                 .field("old", old)
@@ -128,19 +128,19 @@ final class ReplaceReplicaCommand extends SessionCommand {
 
     private String whileItLives(GroupDetails group) {
         return group.getMaster() == old
-                ? "replica " + old + " is the master, and alive: let another one take over (mqctl group switchover "
-                        + name + " --to " + replacement + "), then stop its broker"
+                ? "replica " + old + " is the live master: switch over (mqctl group switchover " + name + " --to "
+                        + replacement + "), then stop its broker"
                 : "replica " + old + " is alive: stop its broker, or it would register again";
     }
 
     private static String lagOf(GroupDetails group, ReplicaDetails fresh) {
         if (fresh.getLagKnown()) {
-            return ": it lacks " + Units.bytes(fresh.getLagBytes());
+            return ": it lags by " + Units.bytes(fresh.getLagBytes());
         }
         return GroupReports.masterOf(group)
                 .filter(master -> master.getMaxOffset() >= 0 && fresh.getMaxOffset() >= 0)
                 .map(master ->
-                        ": it lacks about " + Units.bytes(Math.max(0, master.getMaxOffset() - fresh.getMaxOffset())))
+                        ": it lags by about " + Units.bytes(Math.max(0, master.getMaxOffset() - fresh.getMaxOffset())))
                 .orElse("");
     }
 

@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.group;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
@@ -39,7 +40,7 @@ public final class SlaveLagText {
         if (replica.getBrokerId() == group.getMaster()) {
             return Cell.of(Table.NOTHING);
         } else if (lag.getAheadBytes() > 0) {
-            String shown = "other data: " + Cell.bytes(lag.getAheadBytes()).shown() + " more than its master";
+            String shown = "diverged: " + Cell.bytes(lag.getAheadBytes()).shown() + " more than its master";
             return new Cell(shown, Table.NOTHING, Tone.BAD);
         }
         boolean cut = lag.getSource() == LagSource.NOT_CONNECTED;
@@ -50,7 +51,7 @@ public final class SlaveLagText {
     }
 
     private static String amount(SlaveLag lag) {
-        String messages = lag.getMessages() > 0 ? lag.getMessages() + " messages, " : "";
+        String messages = lag.getMessages() > 0 ? Plural.count(lag.getMessages(), "message") + ", " : "";
         String bytes = Cell.bytes(lag.getBytes()).shown();
         if (lag.getSource() == LagSource.CONNECTED) {
             return messages + bytes + ", " + Cell.duration(lag.getMs()).shown();

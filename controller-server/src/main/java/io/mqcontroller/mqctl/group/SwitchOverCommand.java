@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.group;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupView;
@@ -22,8 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "switchover",
         description = {
-            "Makes a replica master, and loses nothing: the master pauses writes until that replica has everything.",
-            "If that takes longer than --limit the master goes on as before. Ctrl-C ends only the waiting."
+            "Makes a slave the master without losing messages: the master pauses writes until the slave has"
+                    + " caught up.",
+            "If that takes longer than --limit, the old master resumes writes. Ctrl-C stops waiting but does"
+                    + " not cancel the switchover."
         })
 final class SwitchOverCommand extends SessionCommand {
     /** In which an order reaches the master, and the outcome comes back. */
@@ -32,46 +35,41 @@ final class SwitchOverCommand extends SessionCommand {
     private static final long MAX_LAG_BYTES = 16 << 20;
     private static final String NEEDS_AGENT = "NEEDS_AGENT";
 
-    @Parameters(
-            paramLabel = "GROUP",
-            description = "The group; with its cluster, as cluster/group, if several have one of this name.")
+    @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
     private String name;
 
-    @Option(names = "--to", paramLabel = "ID", required = true, description = "The next master.")
+    @Option(names = "--to", paramLabel = "ID", required = true, description = "The id of the new master.")
     private long target;
 
     @Option(
             names = "--limit",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "How long writes may be paused at most. Default: 3s.")
+            description = "The maximum write pause. Default: 3s.")
     private Duration limit = Duration.ofSeconds(3);
 
     @Option(
             names = "--max-lag",
             paramLabel = "BYTES",
-            description = "Do nothing if the replica lacks more than that. Default: 16777216.")
+            description = "Reject the switchover if the slave lags by more than BYTES. Default: 16777216.")
     private long maxLagBytes;
 
     @Option(
             names = "--may-lose",
-            description =
-                    "Elect the replica at once if the master has no agent that can wait for it: what only the master has is lost."
-                            + " Also allows a replica whose log begins after unconsumed messages.")
+            description = "If the master runs without the agent, elect the slave immediately; messages that only the"
+                    + " master has are lost. Also allow a slave whose commit log begins after unconsumed messages.")
     private boolean mayLose;
 
-    @Option(names = "--dry-run", description = "Only say whether it is possible.")
+    @Option(names = "--dry-run", description = "Check whether the switchover is possible, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Needed with --may-lose.")
+    @Option(names = "--yes", description = "Confirm --may-lose.")
     private boolean yes;
 
     @Override
     public Integer call() throws CallException {
         if (mayLose && !yes && !dryRun) {
-            throw new CallException(
-                    ExitCode.USAGE,
-                    "--may-lose may lose messages that producers take for safe: give --yes if that is meant");
+            throw new CallException(ExitCode.USAGE, "--may-lose can lose acknowledged messages; add --yes to confirm");
         }
         GroupDetails group = Groups.named(session().controllers(), name);
         if (dryRun) {
@@ -107,8 +105,8 @@ final class SwitchOverCommand extends SessionCommand {
         return session()
                 .onInterrupt()
                 .during(
-                        () -> "what was asked for goes on, and is made whole or not at all; \"mqctl group describe "
-                                + name + "\" shows who is master",
+                        () -> "the switchover still either completes or is rolled back; \"mqctl group describe " + name
+                                + "\" shows the current master",
                         () -> controllers
                                 .askLeader(true, () -> ClientFrame.newBuilder()
                                         .setSwitchOver(SwitchOverRequest.newBuilder()
@@ -124,8 +122,7 @@ final class SwitchOverCommand extends SessionCommand {
         ReplicaDetails replica = group.getReplicasList().stream()
                 .filter(one -> one.getBrokerId() == target)
                 .findFirst()
-                .orElseThrow(
-                        () -> new CallException(ExitCode.PRECONDITION, "replica " + target + " is not registered"));
+                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, target)));
         if (target != group.getMaster()) {
             Optional<String> obstacle = obstacle(group, replica);
             if (obstacle.isPresent()) {
@@ -137,11 +134,13 @@ final class SwitchOverCommand extends SessionCommand {
 
     private String effect(GroupDetails group, ReplicaDetails replica) {
         if (target == group.getMaster()) {
-            return "it is master already";
+            return "replica " + target + " is already master";
         } else if (!hasAgent(group)) {
-            return "it would be elected at once, and what only the master has would be lost";
+            return "replica " + target
+                    + " would be elected immediately, and messages that only the master has would be lost";
         }
-        return "writes would pause until it has everything; it lacks " + replica.getLagBytes() + " bytes now"
+        return "writes would pause until replica " + target + " has caught up; it lags by "
+                + Plural.count(replica.getLagBytes(), "byte")
                 + (replica.getLacksBacklog() ? "; " + GroupReports.missingBeginning(replica) : "");
     }
 
@@ -149,7 +148,7 @@ final class SwitchOverCommand extends SessionCommand {
     private Optional<String> obstacle(GroupDetails group, ReplicaDetails replica) {
         String who = "replica " + target;
         if (GroupReports.masterOf(group).isEmpty()) {
-            return Optional.of("NO_MASTER: there is none that could hand over");
+            return Optional.of("NO_MASTER: the group has no master to switch over from; use \"mqctl group elect\"");
         } else if (!group.getSyncStateSetList().contains(target)) {
             return Optional.of("NOT_IN_SYNC: " + who + " is not in the SyncStateSet " + group.getSyncStateSetList());
         } else if (!replica.getNotElectable().isEmpty()) {
@@ -161,15 +160,15 @@ final class SwitchOverCommand extends SessionCommand {
         } else if (!hasAgent(group)) {
             return mayLose
                     ? Optional.empty()
-                    : Optional.of(NEEDS_AGENT + ": the master has no agent that could hand over; with --may-lose " + who
-                            + " is elected at once, and what only the master has is lost");
+                    : Optional.of(NEEDS_AGENT + ": the master runs without the agent; with --may-lose, " + who
+                            + " is elected immediately, and messages that only the master has are lost");
         } else if (!replica.getLagKnown() || !replica.getConnectedToMaster()) {
-            return Optional.of("NOT_CONNECTED: " + who + " does not copy from the master now");
+            return Optional.of("NOT_CONNECTED: " + who + " is not replicating from the master");
         }
         long allowed = maxLagBytes == 0 ? MAX_LAG_BYTES : maxLagBytes;
         return replica.getLagBytes() > allowed
-                ? Optional.of("TOO_FAR_BEHIND: " + who + " lacks " + replica.getLagBytes() + " bytes; at most "
-                        + allowed + " are allowed")
+                ? Optional.of("TOO_FAR_BEHIND: " + who + " lags by " + replica.getLagBytes()
+                        + " bytes, but --max-lag is " + allowed)
                 : Optional.empty();
     }
 

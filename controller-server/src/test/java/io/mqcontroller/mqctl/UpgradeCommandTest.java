@@ -68,7 +68,7 @@ class UpgradeCommandTest {
 
         int code = check(conf("a.conf", master, "brokerRole=ASYNC_MASTER"), conf("b.conf", slave, "brokerRole=SLAVE"));
 
-        assertSays("both logs end at " + log.end() + "; start either first");
+        assertSays("both commit logs end at " + log.end() + "; start either broker first");
         assertEquals(0, code, ctl.output());
     }
 
@@ -80,7 +80,7 @@ class UpgradeCommandTest {
 
         assertEquals(4, check(slave, master));
 
-        assertSays("the log of " + master + " is longer by " + (log.end() - before) + " bytes");
+        assertSays("the commit log of " + master + " is longer by " + (log.end() - before) + " bytes");
         assertSays("would be lost if " + slave + " were started first");
         check(slave, master, "-o", "json");
         assertSays("\"startFirst\" : \"" + master + "\"");
@@ -95,7 +95,7 @@ class UpgradeCommandTest {
 
         check(slave);
 
-        assertSays("its log goes from 0 to " + before);
+        assertSays("the commit log spans offsets 0 to " + before);
     }
 
     @Test
@@ -105,7 +105,7 @@ class UpgradeCommandTest {
 
         assertEquals(4, check(one, other));
 
-        assertSays("their logs differ before");
+        assertSays("the commit logs diverge before");
     }
 
     @Test
@@ -134,7 +134,7 @@ class UpgradeCommandTest {
         assertSays("mapedFileSizeCommitLog, as the key is called up to 4.3, is ignored");
         assertSays("set brokerName=broker-a");
         assertSays("set allAckInSyncStateSet=true");
-        assertSays("leave brokerPermission out");
+        assertSays("remove brokerPermission");
         assertSays("no longer needed: brokerRole, haMasterAddress; the controllers");
     }
 
@@ -153,9 +153,9 @@ class UpgradeCommandTest {
         assertEquals(1, check(conf("a.conf", store)), ctl.output());
 
         assertSays("read different values for controllerAddr, enableControllerMode;");
-        assertSays("under RocketMQ's own launcher, it does not turn controller mode on");
-        assertSays("under RocketMQ's own launcher, it does not say where the controllers are");
-        assertSays("under RocketMQ's own launcher, with it the files of the log have 1073741824 bytes");
+        assertSays("under RocketMQ's own launcher, the file does not enable controller mode");
+        assertSays("under RocketMQ's own launcher, the file has no controller addresses");
+        assertSays("under RocketMQ's own launcher, the file sets the commit log file size to 1073741824 bytes");
     }
 
     @Test
@@ -178,7 +178,8 @@ class UpgradeCommandTest {
 
         assertEquals(0, check(file), ctl.errors());
 
-        assertSays("its log goes from 0 to " + log.end() + "; it has been in controller mode before");
+        assertSays("the commit log spans offsets 0 to " + log.end()
+                + "; the store has been used in controller mode before");
     }
 
     @Test
@@ -189,7 +190,7 @@ class UpgradeCommandTest {
 
         assertEquals(4, check(conf("a.conf", store, cluster)), ctl.output());
 
-        assertSays("brokerClusterName is \"orders\", and was \"orders # east\"");
+        assertSays("brokerClusterName is \"orders\", but was \"orders # east\"");
     }
 
     @Test
@@ -209,14 +210,14 @@ class UpgradeCommandTest {
 
         assertEquals(1, check(store));
 
-        assertSays("to do  " + store + ": it runs, or was not stopped in order");
+        assertSays("to do  " + store + ": the broker is running, or was not stopped gracefully");
     }
 
     @Test
     void whatIsNoBrokerIsNamed() {
         assertEquals(2, check("nothing"));
-        assertTrue(ctl.errors().contains("neither a broker.conf, nor a store folder"), ctl.errors());
+        assertTrue(ctl.errors().contains("not a broker.conf, a store directory"), ctl.errors());
         assertEquals(3, check(ctl.controller().endpoint()));
-        assertTrue(ctl.errors().contains("does not tell how it is"), ctl.errors());
+        assertTrue(ctl.errors().contains("cannot read the status of broker"), ctl.errors());
     }
 }

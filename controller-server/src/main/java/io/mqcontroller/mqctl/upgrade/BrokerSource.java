@@ -47,14 +47,14 @@ public final class BrokerSource {
                 return ofStore(name, currentConfig(path));
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new CallException(ExitCode.FAILED, name + " can't be read: " + e);
+            throw new CallException(ExitCode.FAILED, "cannot read " + name + ": " + e);
         } catch (IllegalArgumentException e) {
             throw new CallException(ExitCode.FAILED, e.getMessage());
         }
         if (!name.matches(".+:[0-9]+")) {
             throw new CallException(
                     ExitCode.USAGE,
-                    name + " is neither a broker.conf, nor a store folder, nor the host:port of a running broker");
+                    name + " is not a broker.conf, a store directory, or the host:port of a running broker");
         }
         return ofRunning(name, Endpoint.parse(name));
     }
@@ -63,7 +63,7 @@ public final class BrokerSource {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new CallException(ExitCode.USAGE, name + " is no name of a file or folder");
+            throw new CallException(ExitCode.USAGE, name + " is not a valid path");
         }
     }
 
@@ -94,7 +94,8 @@ public final class BrokerSource {
         Path root = store.root();
         if (!Files.isDirectory(root)) {
             throw new CallException(
-                    ExitCode.FAILED, name + " has its store in " + root + " (storePathRootDir), which is no folder");
+                    ExitCode.FAILED,
+                    name + " has its store in " + root + " (storePathRootDir), which is not a directory");
         }
         CommitLogFolder log = CommitLogFolder.open(store.commitLogs());
         FileStore disk = Files.getFileStore(root);
@@ -136,8 +137,8 @@ public final class BrokerSource {
         } catch (IOException | IllegalArgumentException e) {
             throw new CallException(
                     ExitCode.UNAVAILABLE,
-                    "the broker " + name + " does not tell how it is: " + e.getMessage()
-                            + "; on its machine, its broker.conf or its store folder tells the same");
+                    "cannot read the status of broker " + name + ": " + e.getMessage()
+                            + "; run this command on the broker's machine with its broker.conf or store directory instead");
         }
     }
 

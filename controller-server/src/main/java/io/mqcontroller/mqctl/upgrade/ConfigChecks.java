@@ -71,7 +71,7 @@ final class ConfigChecks {
             long size = broker.fileSizes().last();
             checks.findings.add(Finding.toDo(
                     broker.name(),
-                    "the files of its log have " + size + " bytes, and not the 1073741824 that a broker expects",
+                    "the commit log files have " + size + " bytes instead of the default 1073741824",
                     "set mappedFileSizeCommitLog=" + size
                             + " in the new broker.conf (up to 4.3 the key is called mapedFileSizeCommitLog)"));
         }
@@ -88,22 +88,23 @@ final class ConfigChecks {
 
     private void switchedOn() {
         if (!Boolean.parseBoolean(value("enableControllerMode"))) {
-            findings.add(Finding.stop(about, "it does not turn controller mode on", "set enableControllerMode=true"));
+            findings.add(
+                    Finding.stop(about, "the file does not enable controller mode", "set enableControllerMode=true"));
         }
         if (value("controllerAddr").isEmpty()) {
             findings.add(Finding.stop(
-                    about, "it does not say where the controllers are", "set controllerAddr=HOST:PORT;HOST:PORT;..."));
+                    about, "the file has no controller addresses", "set controllerAddr=HOST:PORT;HOST:PORT;..."));
         }
         if (value("brokerPermission").matches("[0145]")) {
             findings.add(Finding.toDo(
                     about,
                     "brokerPermission=" + value("brokerPermission")
-                            + " forbids writes; mqadmin updateBrokerConfig writes what it changes into the file",
-                    "leave brokerPermission out"));
+                            + " forbids writes; mqadmin updateBrokerConfig saves its changes in this file",
+                    "remove brokerPermission"));
         }
         if (Boolean.parseBoolean(value("enableDLegerCommitLog"))) {
             findings.add(Finding.stop(
-                    about, "it turns DLedger mode on, too", "leave enableDLegerCommitLog and all of dLeger... out"));
+                    about, "the file also enables DLedger mode", "remove enableDLegerCommitLog and all dLeger* keys"));
         }
     }
 
@@ -113,7 +114,7 @@ final class ConfigChecks {
         if (sync && !waits) {
             findings.add(Finding.toDo(
                     about,
-                    "SYNC_MASTER has no meaning in controller mode: writes would be acknowledged before a slave has them",
+                    "SYNC_MASTER has no effect in controller mode: writes would be acknowledged before a slave has them",
                     "set allAckInSyncStateSet=true"));
         }
     }
@@ -133,8 +134,9 @@ final class ConfigChecks {
                         : "; mapedFileSizeCommitLog, as the key is called up to 4.3, is ignored";
                 findings.add(Finding.stop(
                         about,
-                        "with it the files of the log have " + size + " bytes, and those of " + broker.name() + " have "
-                                + broker.fileSizes().last() + ": the broker would not start" + oldKey,
+                        "the file sets the commit log file size to " + size + " bytes, but the files of "
+                                + broker.name() + " have " + broker.fileSizes().last() + ": the broker would not start"
+                                + oldKey,
                         "set mappedFileSizeCommitLog=" + broker.fileSizes().last()));
                 return;
             }
@@ -148,7 +150,7 @@ final class ConfigChecks {
                 if (!before.isEmpty() && !before.equals(value(key))) {
                     findings.add(Finding.stop(
                             about,
-                            key + " is \"" + value(key) + "\", and was \"" + before + "\" on " + broker.name()
+                            key + " is \"" + value(key) + "\", but was \"" + before + "\" on " + broker.name()
                                     + ": clients would see another group",
                             "set " + key + "=" + before));
                     break;
@@ -160,11 +162,11 @@ final class ConfigChecks {
     /** It does no harm to leave them in, but who reads the file would be misled. */
     private void withoutMeaning() {
         noLongerNeeded(
-                "the controllers give ids, and say who is master and where it is",
+                "the controllers assign ids and roles, and announce the master's address",
                 "brokerId",
                 "brokerRole",
                 "haMasterAddress");
-        noLongerNeeded("they belong to DLedger mode", "dLegerGroup", "dLegerPeers", "dLegerSelfId");
+        noLongerNeeded("only DLedger mode uses these keys", "dLegerGroup", "dLegerPeers", "dLegerSelfId");
     }
 
     private void noLongerNeeded(String why, String... keys) {

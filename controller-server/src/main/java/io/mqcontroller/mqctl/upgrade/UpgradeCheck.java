@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.upgrade;
 
 import io.mqcontroller.mqctl.report.Units;
+import io.mqcontroller.proto.config.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,39 +67,42 @@ public final class UpgradeCheck {
         if (broker.dledger()) {
             findings.add(Finding.stop(
                     name,
-                    "it has a store of DLedger mode, which controller mode can't read: its messages would be missing",
-                    "forbid writes, wait until all is consumed, move the store aside, and copy only config/topics.json and"
-                            + " config/subscriptionGroup.json into a new one"));
+                    "the store is in DLedger format, which controller mode cannot read: its messages would be missing",
+                    "disable writes, wait until all messages are consumed, move the store aside, and copy only"
+                            + " config/topics.json and config/subscriptionGroup.json into a new store"));
             return;
         }
         findings.add(Finding.ok(
                 name,
-                "its log goes from " + broker.logStart() + " to " + broker.logEnd()
-                        + (broker.controlled() ? "; it has been in controller mode before" : "")));
+                "the commit log spans offsets " + broker.logStart() + " to " + broker.logEnd()
+                        + (broker.controlled() ? "; the store has been used in controller mode before" : "")));
         if (broker.unclean()) {
             findings.add(Finding.toDo(
                     name,
-                    (broker.commitLog().isEmpty() ? "it runs" : "it runs, or was not stopped in order")
-                            + ": its log may still change",
-                    "forbid writes to both (mqadmin updateBrokerConfig -k brokerPermission -v 4), wait until the ends of"
-                            + " both logs are equal, stop both, and check again"));
+                    (broker.commitLog().isEmpty()
+                                    ? "the broker is running"
+                                    : "the broker is running, or was not stopped gracefully")
+                            + ": its commit log may still change",
+                    "disable writes on both brokers (mqadmin updateBrokerConfig -k brokerPermission -v 4), wait"
+                            + " until both commit logs end at the same offset, stop both brokers, and check again"));
         }
         checkDisk(broker);
     }
 
     private void checkDisk(BrokerFacts broker) {
-        String free = broker.freeBytes() < 0 ? "" : ", " + Units.bytes(broker.freeBytes()) + " are free";
-        String used = "its disk is " + Math.round(broker.diskUsed() * 100) + " % full" + free;
+        String free = broker.freeBytes() < 0 ? "" : ", " + Units.bytes(broker.freeBytes()) + " free";
+        String used = "the disk is " + Math.round(broker.diskUsed() * 100) + " % full" + free;
         if (broker.diskUsed() < 0) {
-            findings.add(Finding.toDo(broker.name(), "it does not say how full its disk is", "look with df"));
+            findings.add(
+                    Finding.toDo(broker.name(), "the broker does not report its disk usage", "check the disk with df"));
         } else if (broker.diskUsed() >= REFUSES_FROM) {
-            findings.add(Finding.stop(
-                    broker.name(), used + ": a broker refuses writes from 90 % on", "make room on the disk"));
+            findings.add(
+                    Finding.stop(broker.name(), used + ": a broker rejects writes at 90 % or more", "free disk space"));
         } else if (broker.diskUsed() >= CLEANS_FROM) {
             findings.add(Finding.toDo(
                     broker.name(),
-                    used + ": from 75 % on (diskMaxUsedSpaceRatio) a broker deletes the oldest messages",
-                    "make room on the disk"));
+                    used + ": at 75 % or more (diskMaxUsedSpaceRatio), a broker deletes the oldest messages",
+                    "free disk space"));
         } else {
             findings.add(Finding.ok(broker.name(), used));
         }
@@ -112,8 +116,8 @@ public final class UpgradeCheck {
                     && !one.value(key).equals(other.value(key))) {
                 findings.add(Finding.stop(
                         both,
-                        "they are no pair: " + key + " is " + one.value(key) + " and " + other.value(key),
-                        "name master and slave of one group"));
+                        "the brokers are not a pair: " + key + " is " + one.value(key) + " and " + other.value(key),
+                        "give the master and the slave of the same group"));
                 return;
             }
         }
@@ -130,27 +134,27 @@ public final class UpgradeCheck {
         if (one.commitLog().isPresent()
                 && other.commitLog().isPresent()
                 && !one.commitLog().get().isLike(other.commitLog().get(), shorter.logEnd(), COMPARED_BYTES)) {
-            findings.add(
-                    Finding.stop(
-                            both,
-                            "their logs differ before " + shorter.logEnd() + ", up to which both go",
-                            "decide whose messages count, move the store of the other broker aside, and start it on a new one"));
+            findings.add(Finding.stop(
+                    both,
+                    "the commit logs diverge before offset " + shorter.logEnd() + ", where the shorter one ends",
+                    "decide which broker's messages to keep, move the other broker's store aside, and start that"
+                            + " broker with an empty store"));
             first = Optional.of(longer.isSlave() ? shorter : longer);
             return;
         }
         if (apartBytes == 0) {
-            findings.add(Finding.ok(both, "both logs end at " + one.logEnd() + "; start either first"));
+            findings.add(Finding.ok(both, "both commit logs end at " + one.logEnd() + "; start either broker first"));
             return;
         }
         first = Optional.of(longer);
         findings.add(Finding.stop(
                 both,
-                "the log of " + longer.name() + " is longer by " + apartBytes + " bytes ("
+                "the commit log of " + longer.name() + " is longer by " + Plural.count(apartBytes, "byte") + " ("
                         + Units.bytes(apartBytes) + "): these messages would be lost if " + shorter.name()
                         + " were started first and became master",
-                "start both once more as the pair that they are, without producers, until both logs end at the same byte;"
-                        + " if that can't be, start " + longer.name() + " first, and " + shorter.name()
-                        + " when \"mqctl group list\" shows a master"));
+                "restart both brokers as master and slave, without producers, until both commit logs end at the"
+                        + " same offset; if that is not possible, start " + longer.name() + " first, and "
+                        + shorter.name() + " when \"mqctl group list\" shows a master"));
     }
 
     /** What was found out of each broker. */

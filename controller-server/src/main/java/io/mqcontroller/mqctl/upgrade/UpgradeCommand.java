@@ -20,15 +20,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "upgrade",
         subcommands = {UpgradeCommand.Check.class},
-        description = "Helps brokers that had no controllers into controller mode.")
+        description = "Checks brokers before their migration to controller mode.")
 public final class UpgradeCommand extends CommandGroup {
     @Command(
             name = "check",
             description = {
-                "Says whether a master/slave pair is ready for controller mode, what is to be done before, who is to be started first,"
-                        + " and what would be lost else. Changes nothing, and asks only the brokers that are named.",
-                "Exit code 0: ready, 1: something is to be done before, 4: as things are, messages would be lost, or a broker would not"
-                        + " start."
+                "Checks whether a master/slave pair is ready for controller mode: what to fix, which broker to"
+                        + " start first, and what could be lost. Changes nothing, and contacts only the given brokers.",
+                "Exit codes: 0 ready, 1 action is needed first, 4 messages would be lost or a broker would not start."
             })
     static final class Check extends SessionCommand {
 
@@ -36,13 +35,14 @@ public final class UpgradeCommand extends CommandGroup {
                 paramLabel = "BROKER",
                 arity = "1..2",
                 description =
-                        "Each broker of the pair as it is now: its broker.conf or store folder, or host:port if it runs.")
+                        "A broker of the pair: its current broker.conf, its store directory, or its host:port if it is running.")
         private List<String> names = List.of();
 
         @Option(
                 names = "--new",
                 paramLabel = "FILE",
-                description = "A broker.conf with which they are to start in controller mode; may be given twice.")
+                description =
+                        "The new broker.conf for controller mode. Give it twice if the brokers have different files.")
         private List<Path> newFiles = List.of();
 
         @Override
@@ -66,7 +66,7 @@ public final class UpgradeCommand extends CommandGroup {
                     case STOP -> ExitCode.PRECONDITION.number();
                 };
             } catch (IOException e) {
-                throw new CallException(ExitCode.FAILED, "the logs can't be compared: " + e);
+                throw new CallException(ExitCode.FAILED, "cannot compare the commit logs: " + e);
             }
         }
 

@@ -48,7 +48,7 @@ class InPlaceUpgradeIT extends UpgradeScenario {
         oldSlave.process().terminate(60);
         oldMaster.process().terminate(60);
         var told = mqctl("upgrade", "check", conf("master"), conf("slave"), "--new", ready.toString());
-        assertTrue(told.output().contains("both logs end at") && told.exitCode() < 4, told::toString);
+        assertTrue(told.output().contains("both commit logs end at") && told.exitCode() < 4, told::toString);
 
         Broker master = withAgent("master");
         Broker slave = withAgent("slave");

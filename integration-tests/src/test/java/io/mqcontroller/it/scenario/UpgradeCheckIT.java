@@ -66,7 +66,7 @@ class UpgradeCheckIT {
                             () -> mqctl.run("upgrade", "check", master.address(), slave.address()),
                             result -> result.exitCode() == 1
                                     && result.output()
-                                            .contains("both logs end at "
+                                            .contains("both commit logs end at "
                                                     + master.commitLog().end()));
 
             slave.process().terminate(60);

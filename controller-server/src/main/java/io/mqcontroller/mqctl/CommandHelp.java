@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The help of a command: its own options first, those that all commands have in one place behind them, then examples. */
 final class CommandHelp extends Help {
-    static final String GLOBAL_OPTIONS = "Options of all commands:";
+    static final String GLOBAL_OPTIONS = "Global options:";
     static final String EXAMPLES = "Examples:";
 
     private final CommandSpec spec;

@@ -62,28 +62,32 @@ final class DebugCommand extends CommandGroup {
     @Command(
             name = "bundle",
             description = {
-                "Collects a support bundle, one archive: status, members, groups and history;"
-                        + " of each controller configuration, metrics, threads, files of the store, versions, and the end of its log.",
-                "What can't be had is named in it instead. Values of keys that sound like secrets are left out."
+                "Writes a support bundle: a zip archive with the status, members, groups and events, and with"
+                        + " each controller's configuration, metrics, thread dump, list of store files, versions and"
+                        + " recent log lines.",
+                "The bundle names the parts that could not be collected. It omits the values of keys whose names"
+                        + " suggest a secret."
             })
     static final class Bundle extends SessionCommand {
 
         @Option(
                 names = "--to",
                 paramLabel = "FILE",
-                description = "Where to; must not be there. Default: mqctl-debug-TIME.zip.")
+                description = "The archive to create; it must not exist. Default: mqctl-debug-TIME.zip.")
         private Path file = Path.of("mqctl-debug-" + TIME.format(Instant.now()) + ".zip");
 
         @Option(
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
-                description = "Of a controller that is stopped: what its store holds, too.")
+                description = "The configuration file of a stopped controller. Adds a summary of its store.")
         private List<Path> configurations = List.of();
 
         @Override
         public Integer call() throws CallException {
             if (Files.exists(file)) {
-                throw new CallException(ExitCode.PRECONDITION, file + " is there already; nothing was written");
+                throw new CallException(
+                        ExitCode.PRECONDITION,
+                        file + " already exists; nothing was written. Choose another file with --to");
             }
             // All that takes time comes before the first byte is written, so there is nothing half-done to clear away.
             Map<String, String> texts = session().onInterrupt().during(() -> "nothing was written", this::gather);
@@ -153,9 +157,9 @@ final class DebugCommand extends CommandGroup {
                     zip.closeEntry();
                 }
             } catch (NoSuchFileException e) {
-                throw new CallException(ExitCode.FAILED, file + " can't be written: there is no such folder");
+                throw new CallException(ExitCode.FAILED, "cannot write " + file + ": its directory does not exist");
             } catch (IOException e) {
-                throw new CallException(ExitCode.FAILED, file + " can't be written: " + e);
+                throw new CallException(ExitCode.FAILED, "cannot write " + file + ": " + e);
             }
         }
 

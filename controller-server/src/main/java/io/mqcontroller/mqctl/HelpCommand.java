@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code mqctl help COMMAND}: the same text as {@code mqctl COMMAND --help}. */
-@Command(name = "help", description = "Prints all commands, or the options of one.")
+@Command(name = "help", description = "Lists all commands, or explains one command.")
 final class HelpCommand extends SessionCommand {
 
     @Parameters(
             paramLabel = "COMMAND",
             arity = "0..*",
-            description = "The command to explain, for instance: group list.")
+            description = "The command to explain, for example: group list.")
     private List<String> path = List.of();
 
     @Spec

@@ -90,7 +90,7 @@ final class ManualPages {
         appendOptions(text, CommandHelp.ownOptions(spec));
         List<OptionSpec> global = CommandHelp.globalOptions(spec);
         if (!global.isEmpty()) {
-            text.append(".SH OPTIONS OF ALL COMMANDS\n");
+            text.append(".SH GLOBAL OPTIONS\n");
             appendOptions(text, global);
         }
     }

@@ -71,12 +71,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
             HelpCommand.class,
             PagesCommand.class
         },
-        description = "Looks at the controllers of RocketMQ broker groups, and has them do things.",
+        description = "Inspects and administers mqcontroller clusters and their RocketMQ broker groups.",
         footer = {
             "",
-            "Exit codes: 0 ok, 1 failed, 2 wrong usage, 3 no controller answers, 4 not possible as things are.",
-            "\"mqctl health\" has its own: 0 ok, 1 degraded, 2 down, 64 wrong usage.",
-            "NO_COLOR=1 turns colours off; MQCTL_ENDPOINTS, MQCTL_CONTEXT and MQCTL_CONTEXTS stand for options."
+            "Exit codes: 0 success, 1 failure, 2 usage error, 3 controllers unavailable, 4 not possible in"
+                    + " the current state.",
+            "\"mqctl health\" has its own exit codes: 0 ok, 1 degraded, 2 down, 64 usage error.",
+            "Environment: MQCTL_ENDPOINTS and MQCTL_CONTEXT set the defaults of --endpoints and --context."
+                    + " MQCTL_CONTEXTS names the contexts file. NO_COLOR=1 disables colours."
         })
 public final class Mqctl implements Runnable {
     @Mixin
@@ -87,7 +89,7 @@ public final class Mqctl implements Runnable {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Print this and exit.")
+            description = "Print this help and exit.")
     @SuppressWarnings("unused") // picocli's
     private boolean help;
 
@@ -181,7 +183,7 @@ public final class Mqctl implements Runnable {
                 : wrong.getMessage();
         int code = exitCode(command, ExitCode.USAGE);
         session.err().println("mqctl: " + message);
-        session.err().println("\"" + command.getCommandSpec().qualifiedName() + " --help\" shows what is right.");
+        session.err().println("Run \"" + command.getCommandSpec().qualifiedName() + " --help\" for usage.");
         session.printError(message, code);
         return code;
     }
@@ -195,6 +197,6 @@ public final class Mqctl implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing; \"mqctl help\" lists all");
+        throw new ParameterException(spec.commandLine(), "missing command; \"mqctl help\" lists all commands");
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Hidden command for the build: writes the completion script and the manual pages. */
 @Command(name = "write-pages", hidden = true, description = "Writes the completion script and the manual pages.")
 final class PagesCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FOLDER", description = "Where to write them.")
+    @Parameters(paramLabel = "DIR", description = "The output directory.")
     private Path folder;
 
     @Spec

@@ -28,8 +28,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "verify",
         description = {
-            "Compares a hash over the replicated state of all controllers, each as it was after the same entry of the log.",
-            "Exit code 0: they are the same. 1: they are not. 3: some could not be compared."
+            "Checks that all controllers have the same replicated state, by comparing hashes taken at the"
+                    + " same Raft log entry.",
+            "Exit codes: 0 the states match, 1 they differ, 3 some controllers could not be compared."
         })
 final class VerifyCommand extends SessionCommand {
     private static final int ATTEMPTS = 20;
@@ -142,11 +143,14 @@ final class VerifyCommand extends SessionCommand {
                 .table(table);
         if (!comparable) {
             return report.line(
-                    "They could not be compared: too few tell their state after the same entry.", Tone.WARNING);
+                    "The states could not be compared: too few controllers returned a hash for the same Raft log"
+                            + " entry. Check \"mqctl status\" and retry.",
+                    Tone.WARNING);
         }
         return same
-                ? report.line("All that could be compared hold the same.", Tone.GOOD)
-                : report.line("They hold different states: keep their stores, and report this as a bug.", Tone.BAD);
+                ? report.line("All compared controllers have the same state.", Tone.GOOD)
+                : report.line(
+                        "The controllers have different states. Keep their stores and report this as a bug.", Tone.BAD);
     }
 
     private static void pause() throws CallException {

@@ -13,6 +13,7 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.TerminalSize;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupProblem;
@@ -31,8 +32,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "watch",
         description = {
-            "Shows what is wrong, the controllers, and the last events, anew each second, until Ctrl-C.",
-            "Written to a file or a pipe, or with -o json: each event as it comes, and nothing else."
+            "Shows problems, controllers and recent events, refreshed every second until Ctrl-C.",
+            "With -o json, or when the output is a file or a pipe, prints only new events."
         })
 final class WatchCommand extends SessionCommand {
     private static final String CLEAR = "\u001b[H\u001b[2J";
@@ -43,10 +44,10 @@ final class WatchCommand extends SessionCommand {
             names = "--interval",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "How often to look. Default: 1s.")
+            description = "The refresh interval. Default: 1s.")
     private Duration interval = Duration.ofSeconds(1);
 
-    @Option(names = "--count", paramLabel = "N", description = "Look so often, then end. Default: until Ctrl-C.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after N refreshes. Default: run until Ctrl-C.")
     private int count;
 
     @Override
@@ -120,7 +121,10 @@ final class WatchCommand extends SessionCommand {
                         : new Report("Groups").line(GroupReports.allOk(groups.size()), Tone.GOOD);
             }
             Report report = GroupReports.list(troubled.subList(0, Math.min(SHOWN_GROUPS, troubled.size())));
-            return report.line(troubled.size() + " of " + groups.size() + " groups are not ok.", Tone.WARNING);
+            return report.line(
+                    troubled.size() + " of " + Plural.count(groups.size(), "group")
+                            + Plural.form(troubled.size(), " is", " are") + " not ok.",
+                    Tone.WARNING);
         } catch (CallException noLeader) {
             return new Report("Groups").line(noLeader.getMessage(), Tone.BAD);
         }

@@ -77,7 +77,7 @@ class BrokerReleasesTest {
     void featuresWorksWithoutALeader() {
         leads = false;
         assertEquals(0, ctl.run("features"));
-        shows("RocketMQ versions are not known: no controller leads");
+        shows("RocketMQ versions are not known: the controllers have no leader");
     }
 
     @Test

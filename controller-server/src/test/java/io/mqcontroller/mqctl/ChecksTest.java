@@ -76,7 +76,7 @@ class ChecksTest {
     void aClusterIsMeasuredByDecisionsThatChangeNothing() {
         int code = ctl.run("check", "perf", "--time", "10ms");
         assertEquals(ctl.output().contains("to do") ? 1 : 0, code, ctl.errors());
-        assertTrue(ctl.output().contains("one decision: 99 of 100 are committed within"), ctl.output());
+        assertTrue(ctl.output().contains("commit latency: p99 is"), ctl.output());
     }
 
     @Test

@@ -161,7 +161,7 @@ class InspectionCommandsTest {
     @Test
     void controllersThatHoldTheSameAreVerified() {
         assertEquals(0, ctl.run("verify"));
-        assertTrue(ctl.output().contains("hold the same"), ctl.output());
+        assertTrue(ctl.output().contains("have the same state"), ctl.output());
         assertTrue(ctl.output().contains("0100000000000000"), ctl.output());
     }
 
@@ -175,7 +175,7 @@ class InspectionCommandsTest {
         assertTrue(ctl.output().contains("No controller has the address " + replaced.endpoint()), ctl.output());
         other.close();
         assertEquals(0, ctl.run("--endpoints", both, "status"), ctl::output);
-        assertTrue(ctl.output().contains("Controller n1 at " + other.endpoint() + " does not answer"), ctl.output());
+        assertTrue(ctl.output().contains("Controller n1 at " + other.endpoint() + " does not respond"), ctl.output());
     }
 
     @Test
@@ -279,11 +279,13 @@ class InspectionCommandsTest {
             assertTrue(text(zip, "mqctl.txt").startsWith("mqctl "));
         }
         assertEquals(4, ctl.run("debug", "bundle", "--to", file.toString()));
-        assertEquals("mqctl: " + file + " is there already; nothing was written\n", ctl.errors());
+        assertEquals(
+                "mqctl: " + file + " already exists; nothing was written. Choose another file with --to\n",
+                ctl.errors());
         assertEquals(
                 1,
                 ctl.run("debug", "bundle", "--to", folder.resolve("none/b.zip").toString()));
-        assertTrue(ctl.errors().contains("there is no such folder"), ctl.errors());
+        assertTrue(ctl.errors().contains("its directory does not exist"), ctl.errors());
     }
 
     private static String text(ZipFile zip, String name) throws IOException {

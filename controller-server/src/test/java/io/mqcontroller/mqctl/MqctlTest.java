@@ -79,8 +79,8 @@ class MqctlTest {
     void statusOfOneThatDoesNotAnswerIsUnavailable() {
         controller.close();
         assertEquals(3, run("status", "--endpoints", controller.endpoint().toString()));
-        assertTrue(out().contains("no answer"), out());
-        assertTrue(out().contains("No controller answers. Is the address right?"), out());
+        assertTrue(out().contains("no response"), out());
+        assertTrue(out().contains("No controller responds. Check the address"), out());
     }
 
     @Test
@@ -130,7 +130,7 @@ class MqctlTest {
     void aProgramThatReadsJsonIsToldTheError() {
         assertEquals(3, run("group", "list", "-o", "json", "--endpoints", "127.0.0.1:1", "--timeout", "1s"));
         assertTrue(out().contains("\"kind\" : \"Error\"") && out().contains("\"exitCode\" : 3"), out());
-        assertTrue(err().contains("is the address right?"), err());
+        assertTrue(err().contains("check the address"), err());
     }
 
     @Test
@@ -151,7 +151,7 @@ class MqctlTest {
     @Test
     void wrongUsageIsNamed() {
         assertEquals(2, run());
-        assertTrue(err().contains("a command is missing"), err());
+        assertTrue(err().contains("missing command"), err());
         assertEquals(2, run("statu"));
         assertTrue(err().contains("status"), err());
         assertEquals(2, run("status", "-o", "xml"));
@@ -187,7 +187,7 @@ class MqctlTest {
         assertEquals(0, run("context", "remove", "first"));
         assertEquals("forgotten: first; second is current\n", out());
         assertEquals(2, run("context", "use", "first"));
-        assertTrue(err().contains("there are [second]"), err());
+        assertTrue(err().contains("its contexts are [second]"), err());
         assertEquals(2, run("context", "add", "a b", "--endpoints", endpoint));
         assertEquals(2, run("context", "add", "third"));
     }

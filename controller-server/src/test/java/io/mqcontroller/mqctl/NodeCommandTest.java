@@ -93,9 +93,9 @@ class NodeCommandTest {
     void waitingEndsWhenTheChangeIsCommitted() {
         committedFromLook = 2;
         assertEquals(0, ctl.run("node", "promote", "n1"));
-        assertTrue(ctl.output().contains("A change of the members is under way."), ctl.output());
+        assertTrue(ctl.output().contains("A membership change is in progress."), ctl.output());
         assertEquals(0, ctl.run("node", "promote", "n1", "--wait"));
-        assertFalse(ctl.output().contains("under way"), ctl.output());
+        assertFalse(ctl.output().contains("in progress"), ctl.output());
         assertEquals(2, looks.get());
     }
 
@@ -103,7 +103,7 @@ class NodeCommandTest {
     void waitingEndsWithTimeAndSaysWhatGoesOn() {
         refusals.set(Integer.MAX_VALUE);
         assertEquals(1, ctl.run("node", "promote", "n1", "--wait", "300ms"));
-        assertTrue(ctl.errors().contains("a change is made whole or not at all"), ctl.errors());
+        assertTrue(ctl.errors().contains("membership changes are atomic"), ctl.errors());
     }
 
     @Test
@@ -129,9 +129,7 @@ class NodeCommandTest {
     @Test
     void aDryRunSaysWhoWouldVoteAndChangesNothing() {
         assertEquals(0, ctl.run("node", "remove", "n1", "--dry-run"));
-        assertEquals(
-                "possible: n0 would vote, 1 of 1 would have to be up; n1 could never come back under this id\n",
-                ctl.output());
+        assertEquals("possible: n0 would vote, with a quorum of 1; the id n1 could never be reused\n", ctl.output());
         assertEquals(4, ctl.run("node", "remove", "n0", "--dry-run"), "the last one");
         assertEquals(4, ctl.run("node", "remove", "n7", "--dry-run"));
         assertEquals(0, ctl.run("node", "replace", "n0", "n1", "--dry-run"));

@@ -107,7 +107,7 @@ class StoreLogTest {
                 2      1     yes        C/broker-a  replica 1 added at 10.0.0.1:10911
                 3      1     yes        C/broker-a  master 1 under epoch 1, in sync [1] at epoch 1 (first)
                 4      1     not known  C/broker-b  group created
-                5      1     not known  C/broker-b  replica 1 added at 10.0.0.1:10921; without effect, for its leader led no more
+                5      1     not known  C/broker-b  replica 1 added at 10.0.0.1:10921; not applied, because its leader had lost leadership
                 """,
                 ctl.output());
     }
@@ -118,7 +118,7 @@ class StoreLogTest {
         assertEquals(1, ctl.output().lines().count(), ctl.output());
         assertTrue(ctl.output().startsWith("3\t1\tyes\tC/broker-a\tmaster 1"), ctl.output());
         assertEquals(0, ctl.run("store", "log", "-c", config, "--to", "2", "--limit", "1"));
-        assertTrue(ctl.output().contains("2 older ones are left out"), ctl.output());
+        assertTrue(ctl.output().contains("2 older lines are omitted"), ctl.output());
         assertEquals(2, ctl.run("store", "log", "-c", config, "--from", "3", "--to", "2"));
     }
 }

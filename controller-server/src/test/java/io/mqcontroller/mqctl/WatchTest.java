@@ -93,7 +93,7 @@ class WatchTest {
         String[] screens = screens();
         assertEquals(3, screens.length, ctl.output());
         assertTrue(screens[1].contains("n0") && screens[1].contains("The only group is ok."), screens[1]);
-        assertTrue(screens[2].contains("broker-a") && screens[2].contains("1 of 1 groups are not ok."), screens[2]);
+        assertTrue(screens[2].contains("broker-a") && screens[2].contains("1 of 1 group is not ok."), screens[2]);
         assertTrue(screens[2].contains("n0 leads"), screens[2]);
     }
 

@@ -13,7 +13,7 @@ public abstract class CommandGroup implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "what to do is missing: " + spec.qualifiedName() + " "
+                "missing subcommand; expected " + spec.qualifiedName() + " "
                         + String.join("|", spec.subcommands().keySet()));
     }
 }

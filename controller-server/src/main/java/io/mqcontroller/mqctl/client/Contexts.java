@@ -56,7 +56,7 @@ public final class Contexts {
         } catch (NoSuchFileException none) {
             return new Contexts(file, new TreeMap<>(), new TreeMap<>(), Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
-            throw new CallException(ExitCode.USAGE, "the contexts in " + file + " can't be read: " + e.getMessage());
+            throw new CallException(ExitCode.USAGE, "cannot read the contexts file " + file + ": " + e.getMessage());
         }
         SortedMap<String, String> endpoints = new TreeMap<>();
         SortedMap<String, SortedMap<String, String>> logins = new TreeMap<>();
@@ -91,9 +91,11 @@ public final class Contexts {
         if (found == null) {
             throw new CallException(
                     ExitCode.USAGE,
-                    "no context is called \"" + name + "\" in " + file + "; "
-                            + (endpoints.isEmpty() ? "there are none yet" : "there are " + endpoints.keySet())
-                            + "; \"mqctl context add\" makes one");
+                    "unknown context \"" + name + "\" in " + file + "; "
+                            + (endpoints.isEmpty()
+                                    ? "the file has no contexts"
+                                    : "its contexts are " + endpoints.keySet())
+                            + "; create one with \"mqctl context add\"");
         }
         return found;
     }
@@ -103,7 +105,8 @@ public final class Contexts {
         if (!NAME.matcher(name).matches()) {
             throw new CallException(
                     ExitCode.USAGE,
-                    "\"" + name + "\" can't name a context: up to 64 letters, digits, dots, dashes and underscores");
+                    "invalid context name \"" + name
+                            + "\"; use up to 64 letters, digits, dots, dashes and underscores, starting with a letter or digit");
         }
         SortedMap<String, String> changed = new TreeMap<>(endpoints);
         changed.put(name, itsEndpoints);
@@ -140,7 +143,7 @@ public final class Contexts {
             Files.writeString(draft, text);
             Files.move(draft, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new CallException(ExitCode.FAILED, "the contexts can't be written to " + file + ": " + e);
+            throw new CallException(ExitCode.FAILED, "cannot write the contexts file " + file + ": " + e);
         }
     }
 }

@@ -27,50 +27,49 @@ import picocli.CommandLine.ScopeType;
 
 /** Options that say how to connect to controllers, and who asks. A secret is never an option: others see command lines. */
 final class LoginOptions {
-    @Option(names = "--tls", scope = ScopeType.INHERIT, description = "Encrypt connections. So do --ca and --cert.")
+    @Option(names = "--tls", scope = ScopeType.INHERIT, description = "Connect with TLS. Implied by --ca and --cert.")
     private boolean tls;
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "PEM file with the issuers of the controllers' certificates; others are refused then.")
+            description = "PEM file with the CA certificates that verify the controllers.")
     private Path issuers;
 
     @Option(
             names = "--cert",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "PEM file with your certificate.")
+            description = "PEM file with your client certificate.")
     private Path certificate;
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "PEM file with the key of that certificate. Default: the same file.")
+            description = "PEM file with the private key of --cert. Default: the --cert file.")
     private Path key;
 
     @Option(
             names = "--user",
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "Your name with the controllers. The secret is asked for, unless --secret-file has it.")
+            description = "The user to authenticate as. mqctl prompts for the secret unless --secret-file is given.")
     private String user = "";
 
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "File with the secret of --user in its first line.")
+            description = "File whose first line is the secret of --user.")
     private Path secretFile;
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description =
-                    "Before the command: the configuration of a controller on this machine. Its addresses, its certificate"
-                            + " and its initAuthenticationUser are yours then.")
+            description = "The configuration file of a controller on this machine; put this option before the command."
+                    + " mqctl uses the file's addresses, certificate and initAuthenticationUser.")
     private Path controller;
 
     /** Asked for once, for many connections may be made. */
@@ -192,9 +191,9 @@ final class LoginOptions {
                             () -> new CallException(ExitCode.USAGE, secretFile + " has no secret in its first line"));
         }
         Console console = System.console();
-        char[] typed = console == null ? null : console.readPassword("Secret of %s: ", user);
+        char[] typed = console == null ? null : console.readPassword("Secret for %s: ", user);
         if (typed == null) {
-            throw new CallException(ExitCode.USAGE, "the secret of " + user + " is missing: --secret-file FILE");
+            throw new CallException(ExitCode.USAGE, "the secret of " + user + " is missing; give --secret-file FILE");
         }
         return new String(typed);
     }

@@ -42,8 +42,8 @@ public final class Session {
             names = "--endpoints",
             paramLabel = "HOST:PORT,...",
             scope = ScopeType.INHERIT,
-            description =
-                    "Controllers to ask; one is enough, it knows the others. Default: $$MQCTL_ENDPOINTS, then the context.")
+            description = "The controllers to connect to; one is enough to discover the others. Default:"
+                    + " $$MQCTL_ENDPOINTS, then the context.")
     private String endpoints = "";
 
     @Option(
@@ -51,7 +51,7 @@ public final class Session {
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
             description =
-                    "The cluster of this name, see \"mqctl context\". Default: $$MQCTL_CONTEXT, then the current one.")
+                    "The context to use; see \"mqctl context\". Default: $$MQCTL_CONTEXT, then the current context.")
     private String context = "";
 
     @Option(
@@ -59,20 +59,21 @@ public final class Session {
             paramLabel = "TIME",
             converter = TimeConverter.class,
             scope = ScopeType.INHERIT,
-            description = "How long to wait for an answer, for instance 500ms, 5s, 1m. Default: 5s.")
+            description = "The timeout of each request, for example 500ms, 5s or 1m. Default: 5s.")
     private Duration timeout = Duration.ofSeconds(5);
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
-            description = "${COMPLETION-CANDIDATES}. json is stable, yaml has the same fields, plain is for scripts.")
+            description = "The output format: ${COMPLETION-CANDIDATES}. json and yaml have stable fields; plain is"
+                    + " tab-separated, for scripts. Default: table.")
     private Format format = Format.table;
 
     @Option(
             names = "--headers",
             scope = ScopeType.INHERIT,
-            description = "With -o plain: the first line names the columns.")
+            description = "With -o plain, print the column names in the first line.")
     private boolean headers;
 
     @Mixin
@@ -108,7 +109,7 @@ public final class Session {
             Matcher parts = TIME.matcher(text);
             if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
                 throw new TypeConversionException(
-                        "\"" + text + "\" is no time; right are for instance 500ms, 5s, 1m, 1h");
+                        "invalid duration \"" + text + "\"; expected a value above 0, such as 500ms, 5s, 1m or 1h");
             }
             long number = Long.parseLong(parts.group(1));
             return switch (parts.group(2)) {
@@ -152,8 +153,8 @@ public final class Session {
         if (named.isEmpty()) {
             throw new CallException(
                     ExitCode.USAGE,
-                    "no controllers are named: give --endpoints HOST:PORT,..., set MQCTL_ENDPOINTS, or make a context with"
-                            + " \"mqctl context add NAME --endpoints HOST:PORT,...\"");
+                    "no controller address is set; give --endpoints HOST:PORT,..., set MQCTL_ENDPOINTS, or create a"
+                            + " context with \"mqctl context add NAME --endpoints HOST:PORT,...\"");
         }
         return named;
     }

@@ -69,7 +69,7 @@ public final class Waiting {
             if (System.nanoTime() >= deadlineNanos) {
                 throw new CallException(
                         ExitCode.FAILED,
-                        "not done within " + Units.duration(atMost.toMillis()) + ": " + left.get() + "; " + otherwise);
+                        "timed out after " + Units.duration(atMost.toMillis()) + ": " + left.get() + "; " + otherwise);
             }
             pause(otherwise);
         }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cert",
         subcommands = {CertCommand.Create.class, CertCommand.Renew.class, CertCommand.Show.class},
-        description = "Makes and renews the certificates of a cluster, without another program.")
+        description = "Creates, renews and shows the TLS certificates of a cluster.")
 public final class CertCommand extends CommandGroup {
     private static final int WARN_DAYS = 14;
 
@@ -44,8 +44,8 @@ public final class CertCommand extends CommandGroup {
                 names = "--group",
                 paramLabel = "[CLUSTER/]NAME",
                 description =
-                        "A broker group that gets a certificate limited to it; may be given several times. Default: one"
-                                + " certificate for all brokers.")
+                        "Issue a certificate that is limited to this broker group; repeatable. Default: one certificate"
+                                + " for all brokers.")
         private List<String> groups = List.of();
 
         @Override
@@ -59,9 +59,9 @@ public final class CertCommand extends CommandGroup {
                 List<Path> written = folder.write();
                 Report report = new Report("Certificates").field("folders", List.copyOf(written));
                 written.forEach(path -> report.line(path.toString()));
-                report.line(
-                        "Copy each directory to its machine, and name its tls.properties there: -Dtls.config.file=FILE,"
-                                + " or for a controller tls.config.file=FILE in its configuration. Keep ca/ offline.");
+                report.line("Copy each directory to its machine, and point the process to its tls.properties:"
+                        + " -Dtls.config.file=FILE, or tls.config.file=FILE in a controller's configuration. Keep ca/"
+                        + " offline.");
                 session().print(report);
                 return ExitCode.OK.number();
             } catch (IOException e) {
@@ -104,8 +104,8 @@ public final class CertCommand extends CommandGroup {
     @Command(
             name = "create",
             description =
-                    "Makes a CA, and a directory with certificate, key and tls.properties for each controller, the"
-                            + " brokers, the name servers and each operator.")
+                    "Creates a CA, and a directory with a certificate, key and tls.properties for each controller,"
+                            + " the brokers, the name servers and each operator.")
     static final class Create extends Writing {
         @Override
         void begin(CertificateFolder folder) throws IOException {
@@ -126,7 +126,7 @@ public final class CertCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "show", description = "Shows for whom the certificates of a file stand, and until when.")
+    @Command(name = "show", description = "Shows the subject, issuer and expiry date of each certificate in a file.")
     static final class Show extends SessionCommand {
         @Parameters(paramLabel = "FILE", description = "PEM file.")
         private Path file;

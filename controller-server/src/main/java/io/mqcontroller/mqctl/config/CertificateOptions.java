@@ -21,30 +21,33 @@ final class CertificateOptions {
             names = {"-c", "--config"},
             paramLabel = "FILE",
             required = true,
-            description = "Configuration of one of the controllers: it names all of them.")
+            description = "The configuration file of any controller; it lists all controllers.")
     Path config;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             required = true,
-            description = "Where the files are written: one directory for each holder of a certificate.")
+            description = "The output directory. Each certificate holder gets a subdirectory.")
     Path out;
 
     @Option(
             names = "--install-dir",
             paramLabel = "DIR",
-            description =
-                    "Where those directories will be on their machines, for the paths in the files. Default: --out.")
+            description = "Where the subdirectories will be installed on their machines; the generated files use this"
+                    + " path. Default: --out.")
     Path installed;
 
-    @Option(names = "--days", paramLabel = "N", description = "How long the certificates are valid. Default: 825.")
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description = "The validity of the certificates, in days. Default: 825.")
     int days = 825;
 
     @Option(
             names = "--operator",
             paramLabel = "NAME",
-            description = "A person who may change things; may be given several times. Default: admin.")
+            description = "Issue a certificate for this operator; repeatable. Default: admin.")
     List<String> operators = List.of();
 
     ControllerConfig load(Session session) throws CallException {

@@ -34,8 +34,8 @@ public record ConfigChange(String key, String value) {
         if (!answer.isThere()) {
             throw new CallException(
                     ExitCode.UNAVAILABLE,
-                    answer.endpoint() + " does not answer (" + answer.failure()
-                            + "); nothing was changed. To leave it out, name the others with --only");
+                    answer.endpoint() + " does not respond (" + answer.failure()
+                            + "); nothing was changed. To skip it, use \"mqctl config set\" and list the other controllers with --only");
         }
         Controllers.checked(answer.frame(), answer.endpoint());
     }

@@ -37,17 +37,18 @@ import picocli.CommandLine.Parameters;
             ConfigCommand.Diff.class,
             ConfigSetCommand.class
         },
-        description = "Checks files of configuration, compares what is in force, and changes it.")
+        description = "Validates configuration files, and shows, compares and changes the effective configuration.")
 public final class ConfigCommand extends CommandGroup {
     @Command(
             name = "check",
             description = {
-                "Checks files as mqcontroller would at its start, and tells all mistakes. Asks no controller.",
-                "Exit code 0: all of them are right, 1: some are not."
+                "Validates configuration files as mqcontroller does at startup, and reports all errors. Does not"
+                        + " contact a controller.",
+                "Exit codes: 0 all files are valid, 1 a file is invalid."
             })
     static final class Check extends SessionCommand {
 
-        @Parameters(paramLabel = "FILE", arity = "1..*", description = "A file for mqcontroller -c.")
+        @Parameters(paramLabel = "FILE", arity = "1..*", description = "A controller configuration file.")
         private List<Path> files = List.of();
 
         @Override
@@ -92,12 +93,12 @@ public final class ConfigCommand extends CommandGroup {
     @Command(
             name = "import",
             description = {
-                "Prints the configuration for mqcontroller that a file of RocketMQ's own controller comes to, of jRaft, too.",
-                "What became of each key is said on the standard error. Asks no controller, and changes nothing."
+                "Converts a configuration file of RocketMQ's controller (DLedger or jRaft), and prints the result.",
+                "Explains each key on standard error. Does not contact a controller, and changes nothing."
             })
     static final class Import extends SessionCommand {
 
-        @Parameters(paramLabel = "FILE", description = "A configuration of RocketMQ's controller.")
+        @Parameters(paramLabel = "FILE", description = "A configuration file of RocketMQ's controller.")
         private Path file;
 
         @Override
@@ -123,8 +124,8 @@ public final class ConfigCommand extends CommandGroup {
     @Command(
             name = "diff",
             description = {
-                "Shows the keys whose values are not the same on all controllers, or not those of a file.",
-                "Exit code 0: there are none, 1: there are some."
+                "Shows the keys whose effective values differ between the controllers, or from a file.",
+                "Exit codes: 0 no value differs, 1 some values differ."
             })
     static final class Diff extends SessionCommand {
         /** What is to be different. */
@@ -133,7 +134,7 @@ public final class ConfigCommand extends CommandGroup {
         @Option(
                 names = {"-f", "--file"},
                 paramLabel = "FILE",
-                description = "Compare with this file, too.")
+                description = "Also compare with this file.")
         private Path file;
 
         @Override
@@ -180,7 +181,7 @@ public final class ConfigCommand extends CommandGroup {
             }
             if (!failures.isEmpty()) {
                 throw new CallException(
-                        ExitCode.UNAVAILABLE, "not all controllers tell their configuration: " + failures);
+                        ExitCode.UNAVAILABLE, "cannot read the configuration of every controller: " + failures);
             }
             return all;
         }

@@ -19,9 +19,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Changes a key on all controllers, or on those that are named, while they run. It holds after a restart, too.",
-            "Nothing is changed anywhere unless all of them would take it. Exit code 1: some did not, and the table says which;"
-                    + " asking again is harmless."
+            "Changes a key at run time, on all controllers or on those that --only lists. The change"
+                    + " survives restarts.",
+            "Nothing changes unless all of them accept the value in a dry run. Exit code 1: the change then"
+                    + " failed on some controllers, which the table names; it is safe to retry."
         })
 final class ConfigSetCommand extends SessionCommand {
     /** What is not to happen by a slip of the hand. */
@@ -29,30 +30,30 @@ final class ConfigSetCommand extends SessionCommand {
             "enableElectUncleanMaster=true",
             "acknowledged messages may be lost when a replica that lacks them becomes master");
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "As in the configuration file.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key, as in the configuration file.")
     private String key;
 
-    @Parameters(index = "1", paramLabel = "VALUE", description = "Its value from now on.")
+    @Parameters(index = "1", paramLabel = "VALUE", description = "The new value.")
     private String value;
 
     @Option(
             names = "--only",
             split = ",",
             paramLabel = "HOST:PORT,...",
-            description = "On these controllers. Default: on all, and all must answer.")
+            description = "Change only these controllers. Default: all controllers, which must all respond.")
     private List<String> only = List.of();
 
-    @Option(names = "--dry-run", description = "Only say whether it is possible, and what is in force.")
+    @Option(names = "--dry-run", description = "Validate the change and show the current values, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Do it although it may cost something.")
+    @Option(names = "--yes", description = "Confirm a value that can lose messages.")
     private boolean yes;
 
     @Override
     public Integer call() throws CallException {
         String cost = COSTLY.get(key + "=" + value);
         if (cost != null && !yes && !dryRun) {
-            throw new CallException(ExitCode.USAGE, cost + ": give --yes if that is meant");
+            throw new CallException(ExitCode.USAGE, cost + "; add --yes to confirm");
         }
         Controllers controllers = session().controllers();
         List<Endpoint> whom = only.isEmpty() ? controllers.discover() : endpoints();
@@ -88,7 +89,7 @@ final class ConfigSetCommand extends SessionCommand {
                 .field("dryRun", dryRun)
                 .field("controllers", fields)
                 .table(table);
-        session().print(dryRun ? report.line("possible on all of them") : report);
+        session().print(dryRun ? report.line("possible on all listed controllers") : report);
         return (all ? ExitCode.OK : ExitCode.FAILED).number();
     }
 }

@@ -13,9 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code mqctl config show}: the configuration in force. */
-@Command(name = "show", description = "Shows the configuration in force on all controllers, or one key of it.")
+@Command(name = "show", description = "Shows the effective configuration of all controllers.")
 final class ConfigShowCommand extends SessionCommand {
-    @Parameters(paramLabel = "KEY", arity = "0..1", description = "Only this key, or those that begin so.")
+    @Parameters(paramLabel = "KEY", arity = "0..1", description = "Show only the keys that start with KEY.")
     private String key = "";
 
     @Override
@@ -26,7 +26,8 @@ final class ConfigShowCommand extends SessionCommand {
         all.values().forEach(values -> keys.addAll(values.keySet()));
         keys.removeIf(name -> !name.startsWith(key));
         if (keys.isEmpty()) {
-            throw new CallException(ExitCode.USAGE, key + " is not a key; \"mqctl config show\" shows all");
+            throw new CallException(
+                    ExitCode.USAGE, "unknown key \"" + key + "\"; \"mqctl config show\" lists all keys");
         }
         Table table = new Table("KEY", "VALUE");
         Map<String, Object> fields = new TreeMap<>();

@@ -22,7 +22,7 @@ final class ConfigTemplate {
         try {
             values.putAll(ConfigFile.read(file).values());
         } catch (IOException | IllegalArgumentException e) {
-            throw new CallException(ExitCode.USAGE, file + " can't be read: " + e);
+            throw new CallException(ExitCode.USAGE, "cannot read " + file + ": " + e);
         }
         for (String key : values.keySet()) {
             if (key.toLowerCase(Locale.ROOT).startsWith("tls.")

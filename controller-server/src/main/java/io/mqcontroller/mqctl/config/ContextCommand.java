@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             ContextCommand.ListAll.class,
             ContextCommand.Remove.class
         },
-        description = "Keeps names for clusters, so that their endpoints need not be given each time.")
+        description = "Manages contexts: named clusters with their endpoints and authentication options.")
 public final class ContextCommand extends CommandGroup {
     private static int done(Session session, Contexts contexts, String what) throws CallException {
         contexts.write();
@@ -32,19 +32,19 @@ public final class ContextCommand extends CommandGroup {
         session.print(new Report("ContextChange")
                 .field("file", session.contextsFile().toString())
                 .field("current", current)
-                .line(what + "; " + (current == null ? "none is current" : current + " is current")));
+                .line(what + "; " + (current == null ? "no context is current" : current + " is current")));
         return ExitCode.OK.number();
     }
 
     @Command(
             name = "add",
             description = {
-                "Names the cluster that --endpoints lead to. The first one becomes the current one.",
-                "It also keeps --tls, --ca, --cert, --key, --user and --secret-file, but never a secret."
+                "Saves --endpoints as a context. The first context becomes the current context.",
+                "Also saves --tls, --ca, --cert, --key, --user and --secret-file, but never a secret."
             })
     static final class Add extends SessionCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Its name.")
+        @Parameters(paramLabel = "NAME", description = "The name of the context.")
         private String name;
 
         @Override
@@ -52,8 +52,7 @@ public final class ContextCommand extends CommandGroup {
             String endpoints = session().endpointsOption();
             if (Endpoint.parseAll(endpoints).isEmpty()) {
                 throw new CallException(
-                        ExitCode.USAGE,
-                        "of the context \"" + name + "\" the endpoints are missing: --endpoints HOST:PORT,...");
+                        ExitCode.USAGE, "the context \"" + name + "\" needs endpoints; give --endpoints HOST:PORT,...");
             }
             return done(
                     session(),
@@ -62,10 +61,10 @@ public final class ContextCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "use", description = "Makes this cluster the one that is meant when none is named.")
+    @Command(name = "use", description = "Sets the current context, which commands use by default.")
     static final class Use extends SessionCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Its name.")
+        @Parameters(paramLabel = "NAME", description = "The name of the context.")
         private String name;
 
         @Override
@@ -74,10 +73,10 @@ public final class ContextCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "remove", description = "Forgets this name.")
+    @Command(name = "remove", description = "Removes a context.")
     static final class Remove extends SessionCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Its name.")
+        @Parameters(paramLabel = "NAME", description = "The name of the context.")
         private String name;
 
         @Override
@@ -86,7 +85,7 @@ public final class ContextCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "list", description = "Shows all names, and which one is current.")
+    @Command(name = "list", description = "Lists the contexts, and marks the current context.")
     static final class ListAll extends SessionCommand {
 
         @Override

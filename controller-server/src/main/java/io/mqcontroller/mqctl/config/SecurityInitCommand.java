@@ -146,13 +146,15 @@ public final class SecurityInitCommand extends SessionCommand {
             GroupLimit group = new GroupLimit(
                     broker.find("brokerClusterName").or(() -> Optional.of("DefaultCluster")),
                     broker.find("brokerName")
-                            .orElseThrow(() -> new CallException(
-                                    ExitCode.USAGE,
-                                    file + " has no brokerName; the certificate is limited to that group")));
+                            .orElseThrow(
+                                    () -> new CallException(
+                                            ExitCode.USAGE,
+                                            file
+                                                    + " has no brokerName; set it, because each certificate is limited to one group")));
             if (groups.put(folder.addGroup(group), broker) != null) {
                 throw new CallException(
                         ExitCode.USAGE,
-                        file + " is the second file of the group " + group + "; give one for each group");
+                        file + " is the second file for the group " + group + "; give one for each group");
             }
         }
         return groups;

@@ -7,6 +7,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "check",
         subcommands = {CheckDiskCommand.class, CheckPerfCommand.class},
-        description =
-                "Measures whether a disk is good enough for a controller, and whether a cluster can take its load.")
+        description = "Benchmarks a controller's disk, or the commit performance of a cluster.")
 public final class CheckCommand extends CommandGroup {}

@@ -22,34 +22,38 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "disk",
         description = {
-            "Measures whether a disk of this machine is good enough for a controller: synced writes, free room, file system.",
-            "Writes 8 MiB at most, into a file that it deletes again. Asks no controller.",
-            "Exit code 0: it is, 1: something is to do."
+            "Checks whether a local disk is suitable for a controller: fsync latency, free space and file system.",
+            "Writes up to 8 MiB to a temporary file. Does not contact a controller.",
+            "Exit codes: 0 the disk is suitable, 1 action is needed."
         })
 final class CheckDiskCommand extends SessionCommand {
     private static final Pattern IN_MEMORY = Pattern.compile("tmpfs|ramfs");
     private static final Pattern ELSEWHERE = Pattern.compile("nfs\\d?|cifs|smb\\d?|9p|afs|ceph|glusterfs|fuse\\..*");
 
-    @Parameters(paramLabel = "FOLDER", arity = "0..1", description = "Where the store is, or is to be.")
+    @Parameters(
+            paramLabel = "DIR",
+            arity = "0..1",
+            description = "The current or planned directory of the controller store.")
     private Path folder;
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Instead of the folder: the configuration of the controller, which names it.")
+            description = "Take the directory from this controller configuration file.")
     private Path config;
 
     @Option(
             names = "--time",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "How long to measure at most. Default: 5s.")
+            description = "The maximum duration of the measurement. Default: 5s.")
     private Duration time = Duration.ofSeconds(5);
 
     @Override
     public Integer call() throws CallException {
         if (folder == null == (config == null)) {
-            throw new CallException(ExitCode.USAGE, "give either a folder, or -c with a controller's configuration");
+            throw new CallException(
+                    ExitCode.USAGE, "give either a directory, or -c with a controller's configuration file");
         }
         Path wanted = config == null
                 ? folder
@@ -71,7 +75,7 @@ final class CheckDiskCommand extends SessionCommand {
                             .field("fileSystem", disk.type()));
             return Finding.exitCode(findings);
         } catch (IOException e) {
-            throw new CallException(ExitCode.FAILED, "can't measure in " + there + ": " + e);
+            throw new CallException(ExitCode.FAILED, "cannot measure the disk of " + there + ": " + e);
         }
     }
 
@@ -88,36 +92,35 @@ final class CheckDiskCommand extends SessionCommand {
         return Finding.of(
                 "synced writes",
                 writes.ms(0.99) <= Needs.SYNC_SECONDS * 1_000,
-                "99 of 100 take at most " + writes.shown(0.99) + ", where " + (long) (Needs.SYNC_SECONDS * 1_000)
-                        + " ms are enough (half of them " + writes.shown(0.5) + ", the slowest " + writes.shown(1)
-                        + ")",
-                "give the controller a faster disk, or one of its own: each election waits for such a write");
+                "p99 is " + writes.shown(0.99) + " (limit " + (long) (Needs.SYNC_SECONDS * 1_000) + " ms, median "
+                        + writes.shown(0.5) + ", maximum " + writes.shown(1) + ")",
+                "use a faster or dedicated disk: every election waits for an fsync");
     }
 
     private static Finding room(long free) {
         return Finding.of(
                 "free room",
                 free >= Needs.FREE_BYTES,
-                Units.bytes(free) + ", where 1 GB is enough",
-                "make room: docs/runbooks/ControllerDiskNearlyFull.md");
+                Units.bytes(free) + " free (minimum 1 GB)",
+                "free disk space; see docs/runbooks/ControllerDiskNearlyFull.md");
     }
 
     static Finding fileSystem(String type) {
         if (IN_MEMORY.matcher(type).matches()) {
             return new Finding(
                     "file system",
-                    type + " is memory",
-                    "take a disk: a restart of the machine loses all that is there");
+                    type + " is stored in memory",
+                    "use a disk: a reboot would erase the controller store");
         } else if (ELSEWHERE.matcher(type).matches()) {
             return new Finding(
                     "file system",
-                    type + " is on another machine",
-                    "take a local disk: a controller must not wait for a network to write");
+                    type + " is a network file system",
+                    "use a local disk: a controller's writes must not depend on the network");
         } else if (type.equals("overlay")) {
             return new Finding(
                     "file system",
-                    "overlay belongs to a container",
-                    "mount a volume there: all is lost when the container is made anew");
+                    "overlay is a container's temporary file system",
+                    "mount a volume: recreating the container would erase the controller store");
         }
         return new Finding("file system", type, "");
     }

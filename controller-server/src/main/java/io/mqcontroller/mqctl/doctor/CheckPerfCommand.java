@@ -4,6 +4,7 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
@@ -20,9 +21,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "perf",
         description = {
-            "Measures whether the controllers decide fast enough: first one decision at a time, then 32 at once.",
-            "The decisions are written and synced by a majority like all others, but change nothing; 20,000 at most.",
-            "Exit code 0: they do, 1: something is to do."
+            "Measures the controllers' commit latency with one request at a time, then their throughput with"
+                    + " 32 concurrent requests.",
+            "Commits up to 21,000 Raft log entries that change nothing. A majority writes and syncs them"
+                    + " like any other entry.",
+            "Exit codes: 0 the controllers are fast enough, 1 action is needed."
         })
 final class CheckPerfCommand extends SessionCommand {
     private static final int AT_ONCE = 32;
@@ -38,7 +41,7 @@ final class CheckPerfCommand extends SessionCommand {
             names = "--time",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "How long to measure at most. Default: 4s.")
+            description = "The maximum duration of the measurement. Default: 4s.")
     private Duration time = Duration.ofSeconds(4);
 
     @Override
@@ -47,8 +50,7 @@ final class CheckPerfCommand extends SessionCommand {
         ClusterStatus cluster = ClusterStatus.ask(controllers);
         Endpoint leader = cluster.leaderEndpoint()
                 .orElseThrow(() -> new CallException(
-                        ExitCode.UNAVAILABLE,
-                        "no controller leads that answers this machine; \"mqctl status\" shows each"));
+                        ExitCode.UNAVAILABLE, "no leader is reachable from this machine; see \"mqctl status\""));
         int groups = cluster.problems().map(GroupProblems::getGroups).orElse(0);
         CommitLoad load = new CommitLoad(controllers, leader);
         Timings single = load.measure(1, MOST_SINGLE, time.dividedBy(2));
@@ -74,10 +76,9 @@ final class CheckPerfCommand extends SessionCommand {
         return Finding.of(
                 "one decision",
                 single.ms(0.99) <= Needs.COMMIT_SECONDS * 1_000,
-                "99 of 100 are committed within " + single.shown(0.99) + ", where "
-                        + (long) (Needs.COMMIT_SECONDS * 1_000) + " ms are enough (half of them " + single.shown(0.5)
-                        + ")",
-                "look for a slow disk (mqctl check disk) or network: docs/runbooks/ControllerCommitSlow.md");
+                "p99 is " + single.shown(0.99) + " (limit " + (long) (Needs.COMMIT_SECONDS * 1_000) + " ms, median "
+                        + single.shown(0.5) + ")",
+                "check for a slow disk (mqctl check disk) or network; see docs/runbooks/ControllerCommitSlow.md");
     }
 
     private static Finding rate(long perSecond, long needed, int groups) {
@@ -86,11 +87,11 @@ final class CheckPerfCommand extends SessionCommand {
                 perSecond >= needed,
                 String.format(
                         Locale.ROOT,
-                        "%,d a second, where %,d are enough for %,d %s",
+                        "%,d commits/s (minimum %,d for %,d %s)",
                         perSecond,
                         needed,
                         groups,
-                        groups == 1 ? "group" : "groups"),
-                "give the controllers faster disks and more CPU, or the groups a second cluster of controllers");
+                        Plural.form(groups, "group", "groups")),
+                "give the controllers faster disks and more CPU, or move some groups to a second controller cluster");
     }
 }

@@ -50,7 +50,7 @@ final class CommitLoad {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof CallException told
                     ? told
-                    : new CallException(ExitCode.FAILED, "can't measure: " + e.getCause());
+                    : new CallException(ExitCode.FAILED, "cannot measure the commit performance: " + e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CallException(ExitCode.FAILED, "interrupted");

@@ -5,6 +5,7 @@ import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Units;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.FailedCheck;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
@@ -51,17 +52,21 @@ final class Diagnosis {
         add(
                 "leader",
                 led,
-                led ? "one controller leads" : "no controller leads",
-                "bring a majority of the controllers back: mqctl status");
+                led ? "the controllers have a leader" : "the controllers have no leader",
+                "restore a majority of the controllers; see mqctl status");
         for (Node node : cluster.nodes()) {
             if (node.wasRemoved()) {
-                add("controllers", false, node.name() + " was removed from the cluster, but still runs", "stop it");
+                add(
+                        "controllers",
+                        false,
+                        node.name() + " was removed from the cluster, but is still running",
+                        "stop the controller");
             } else if (node.said().isEmpty()) {
                 add(
                         "controllers",
                         false,
-                        node.name() + " does not answer: " + node.failure(),
-                        "start it, or look at its log");
+                        node.name() + " does not respond: " + node.failure(),
+                        "start the controller, or check its log");
             }
         }
         for (NodeStatusReply node : nodes) {
@@ -78,9 +83,9 @@ final class Diagnosis {
         add(
                 "controllers",
                 all >= 3,
-                all + (all == 1 ? " controller" : " controllers"),
-                "have three: the loss of one of " + all
-                        + " ends all failovers. See docs/runbooks/change-controllers.md");
+                Plural.count(all, "controller"),
+                "run three controllers: with fewer, one failure disables failover. See"
+                        + " docs/runbooks/change-controllers.md");
     }
 
     private void groups(GroupProblems problems) {
@@ -96,7 +101,11 @@ final class Diagnosis {
                         remedy(problem)));
         int more = problems.getCritical() + problems.getWarning() + problems.getInfo() - SHOWN_GROUPS;
         if (more > 0) {
-            add("groups", false, more + " more groups are not well", "mqctl group list --troubled");
+            add(
+                    "groups",
+                    false,
+                    Plural.count(more, "more group has", "more groups have") + " problems",
+                    "mqctl group list --troubled");
         }
     }
 
@@ -114,8 +123,10 @@ final class Diagnosis {
         add(
                 "versions",
                 versions.size() <= 1,
-                versions.size() == 1 ? "all run " + versions.get(0) : versions + " run side by side",
-                "finish the upgrade: new features wait until all controllers know them");
+                versions.size() == 1
+                        ? "all controllers run " + versions.get(0)
+                        : "the controllers run different versions: " + versions,
+                "finish the upgrade: new features stay disabled until all controllers support them");
     }
 
     private void clocks(List<NodeStatusReply> nodes) {
@@ -130,8 +141,10 @@ final class Diagnosis {
             add(
                     "clocks",
                     well,
-                    well ? "they agree" : "they are " + Units.duration(apartMs) + " apart",
-                    "have the machines follow a time server: times in logs and events mislead");
+                    well
+                            ? "the controllers' clocks agree"
+                            : "the controllers' clocks are " + Units.duration(apartMs) + " apart",
+                    "synchronize the clocks with NTP: skew makes the times in logs and events misleading");
         }
     }
 
@@ -147,8 +160,10 @@ final class Diagnosis {
         add(
                 "configuration",
                 different.isEmpty(),
-                different.isEmpty() ? "alike where it must be" : String.join(", ", different) + " differ",
-                "mqctl config diff, then make them alike");
+                different.isEmpty()
+                        ? "the cluster-wide keys match"
+                        : "the controllers have different values for " + String.join(", ", different),
+                "compare them with mqctl config diff, then set the same values on all controllers");
     }
 
     private void machine(String id, MetricsText metrics) {
@@ -156,19 +171,19 @@ final class Diagnosis {
                 .ifPresent(seconds -> add(
                         "disk",
                         seconds <= Needs.SYNC_SECONDS,
-                        id + ": 99 of 100 synced writes take at most " + Units.duration((long) (seconds * 1_000)),
-                        "give it a faster disk, or one of its own: each decision waits for it"));
+                        id + ": p99 fsync latency is at most " + Units.duration((long) (seconds * 1_000)),
+                        "use a faster or dedicated disk: every commit waits for an fsync"));
         metrics.value("mqcontroller_disk_free_bytes")
                 .ifPresent(bytes -> add(
                         "disk",
                         bytes >= Needs.FREE_BYTES,
-                        id + ": " + Units.bytes((long) bytes) + " are free",
-                        "make room: docs/runbooks/ControllerDiskNearlyFull.md"));
+                        id + ": " + Units.bytes((long) bytes) + " free",
+                        "free disk space; see docs/runbooks/ControllerDiskNearlyFull.md"));
         metrics.value("process_files_max_files")
                 .ifPresent(files -> add(
                         "files",
                         files >= LEAST_FILES,
-                        id + ": may open " + (long) files + " files and connections",
-                        "raise its limit (LimitNOFILE=65536, ulimit -n): each broker has a connection"));
+                        id + ": the open file limit is " + (long) files,
+                        "raise the limit (LimitNOFILE=65536, ulimit -n): each broker needs a connection"));
     }
 }

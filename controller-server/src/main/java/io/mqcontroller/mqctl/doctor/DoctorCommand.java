@@ -23,8 +23,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "doctor",
         description = {
-            "Checks whether all is well: controllers, groups, versions, clocks, configurations, disks, limits; with each remedy.",
-            "Exit code 0: all is well, 1: something is to do."
+            "Checks controllers, groups, versions, clocks, configuration, disks and limits, and suggests a"
+                    + " fix for each problem.",
+            "Exit codes: 0 no problem was found, 1 action is needed."
         })
 public final class DoctorCommand extends SessionCommand {
     private static final String METRICS = "metrics.txt";
@@ -61,8 +62,8 @@ public final class DoctorCommand extends SessionCommand {
                             "run a tested RocketMQ release, or upgrade the agent; mqctl features lists the versions"))
                     .toList();
         } catch (CallException e) {
-            return List.of(
-                    new Finding("brokers", "their RocketMQ versions are not known: " + e.getMessage(), "mqctl status"));
+            return List.of(new Finding(
+                    "brokers", "cannot read the brokers' RocketMQ versions: " + e.getMessage(), "mqctl status"));
         }
     }
 

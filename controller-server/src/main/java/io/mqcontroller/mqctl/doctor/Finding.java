@@ -7,6 +7,7 @@ import io.mqcontroller.wire.client.ExitCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Result of a check.
@@ -15,6 +16,13 @@ import java.util.List;
  * @param remedy what to do; empty: all is well
  */
 record Finding(String what, String found, String remedy) {
+    /** What people read instead of these values of {@code what}, which scripts depend on. */
+    private static final Map<String, String> LABELS = Map.of(
+            "synced writes", "fsync latency",
+            "free room", "disk space",
+            "one decision", "commit latency",
+            "many at once", "throughput");
+
     /** @param remedy of what is not well */
     static Finding of(String what, boolean well, String found, String remedy) {
         return new Finding(what, found, well ? "" : remedy);
@@ -47,7 +55,9 @@ record Finding(String what, String found, String remedy) {
                     "remedy",
                     finding.isWell() ? null : finding.remedy()));
             report.line(
-                    String.format("%-5s  %s: %s", state, finding.what(), finding.found()),
+                    String.format(
+                            "%-5s  %s: %s",
+                            state, LABELS.getOrDefault(finding.what(), finding.what()), finding.found()),
                     finding.isWell() ? Tone.GOOD : Tone.WARNING);
             if (!finding.isWell()) {
                 report.line("       -> " + finding.remedy());

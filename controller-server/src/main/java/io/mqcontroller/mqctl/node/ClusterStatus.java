@@ -192,7 +192,9 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
 
     /** What to tell the user when no controller has reported its status. */
     public String whyUnreached() {
-        return rejected ? Controllers.REJECTED : "no controller answers; is the address right?";
+        return rejected
+                ? Controllers.REJECTED
+                : "no controller responds; check the address, and that the controllers are running";
     }
 
     /** What is wrong with groups; empty if there is no leader, or it is too old to tell. */
@@ -226,7 +228,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         if (!isReached()) {
             reasons.add(whyUnreached());
         } else if (leader().isEmpty()) {
-            reasons.add("no controller that answers leads: nothing is decided; brokers go on as they are");
+            reasons.add("no reachable controller is the leader, so failover is unavailable; brokers keep their roles");
         }
         if (!allTakeWrites()) {
             problems()
@@ -235,13 +237,13 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         }
         for (Node node : nodes) {
             if (node.said().isEmpty()) {
-                reasons.add(node.name() + (rejected ? ": " : " does not answer: ") + node.failure());
+                reasons.add(node.name() + (rejected ? ": " : " does not respond: ") + node.failure());
             } else if (node.wasRemoved()) {
-                reasons.add(node.name() + " was removed from the cluster: stop it, and ask another one");
+                reasons.add(node.name() + " was removed from the cluster; stop it, and connect to another controller");
             } else {
                 if (!node.through().isEmpty()) {
-                    reasons.add(node.name() + " leads, and answers " + node.through() + ", but not this machine: "
-                            + node.failure());
+                    reasons.add(node.name() + " is the leader and is reachable from " + node.through()
+                            + ", but not from this machine: " + node.failure());
                 }
                 node.said()
                         .get()

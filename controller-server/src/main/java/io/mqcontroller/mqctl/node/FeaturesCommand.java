@@ -7,6 +7,7 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.AgentVersion;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.FeatureUse;
@@ -33,8 +34,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "features",
         description = {
-            "Shows which versions the controllers, the agents and the brokers run, and which features wait until a controller is upgraded.",
-            "A feature that another controller would not understand is not used before all know it."
+            "Shows the versions of the controllers, agents and brokers, and the features that wait for a"
+                    + " controller upgrade.",
+            "A feature is enabled only when all controllers support it."
         })
 public final class FeaturesCommand extends SessionCommand {
     private final SortedMap<String, FeatureUse> features = new TreeMap<>();
@@ -62,7 +64,7 @@ public final class FeaturesCommand extends SessionCommand {
         }
         Report report = report(cluster);
         if (!told) {
-            report.line("No controller tells of features: upgrade them.", Tone.WARNING);
+            report.line("No controller reports its features; upgrade the controllers.", Tone.WARNING);
         }
         addReleases(report, releases(report, controllers, cluster));
         session().print(report);
@@ -71,7 +73,7 @@ public final class FeaturesCommand extends SessionCommand {
 
     /** Only the leader knows the releases. The rest of the report does not need a leader, so it is printed in any case. */
     private static List<ReplicaRelease> releases(Report report, Controllers controllers, ClusterStatus cluster) {
-        String failure = "no controller leads";
+        String failure = "the controllers have no leader";
         if (cluster.leads()) {
             try {
                 return ReplicaRelease.ofAll(controllers);
@@ -135,7 +137,7 @@ public final class FeaturesCommand extends SessionCommand {
                     node.said().map(NodeStatusReply::getSoftwareVersion).orElse(null);
             versions.row(
                     "controller " + (node.id().isEmpty() ? node.name() : node.id()),
-                    version == null ? Cell.of("does not answer", Tone.BAD) : version,
+                    version == null ? Cell.of("does not respond", Tone.BAD) : version,
                     node.endpoint());
             controllers.add(Report.object(
                     "id",
@@ -148,7 +150,7 @@ public final class FeaturesCommand extends SessionCommand {
         List<Object> agentFields = new ArrayList<>();
         for (AgentVersion version : agents.values()) {
             versions.row(
-                    version.getAgents() == 1 ? "1 agent" : version.getAgents() + " agents",
+                    Plural.count(version.getAgents(), "agent"),
                     version.getVersion(),
                     shortened(version.getWhereList()));
             agentFields.add(Report.object(

@@ -14,8 +14,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "health",
         description = {
-            "Says whether the controllers can do their work, and each group takes writes.",
-            "Exit code 0: all is well. 1: they decide, but something is wrong. 2: nobody decides. 64: wrong usage."
+            "Checks that the controllers are healthy and that every group accepts writes.",
+            "Exit codes: 0 ok, 1 degraded (there is a leader, but a controller or a group has a problem), 2"
+                    + " down (no leader), 64 usage error."
         })
 public final class HealthCommand extends SessionCommand {
     /** Exit code; 2, as of the other commands, would say that the controllers are down. */

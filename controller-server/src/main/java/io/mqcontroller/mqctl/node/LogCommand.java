@@ -22,23 +22,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log",
         subcommands = {LogCommand.Level.class},
-        description = "Shows and changes what the controllers log.")
+        description = "Shows and changes the controllers' log levels.")
 public final class LogCommand extends CommandGroup {
     @Command(
             name = "level",
-            description = "Shows the level of a logger on all controllers, or sets it until their next start.")
+            description = "Shows the level of a logger on all controllers, or sets it until they restart.")
     static final class Level extends SessionCommand {
 
         @Parameters(
                 paramLabel = "LEVEL",
                 arity = "0..1",
-                description = "trace, debug, info, warn, error or off. Without it: only show.")
+                description =
+                        "The new level: trace, debug, info, warn, error or off. Omit it to show the current level.")
         private String level = "";
 
         @Option(
                 names = "--logger",
                 paramLabel = "NAME",
-                description = "For instance io.mqcontroller.controller. Default: the one above all.")
+                description = "The logger, for example io.mqcontroller.controller. Default: the root logger.")
         private String logger = "";
 
         @Override
@@ -62,7 +63,7 @@ public final class LogCommand extends CommandGroup {
                 } else {
                     worst = ExitCode.UNAVAILABLE;
                 }
-                table.row(answer.endpoint(), now == null ? "no answer: " + answer.failure() : now);
+                table.row(answer.endpoint(), now == null ? "no response: " + answer.failure() : now);
                 fields.add(Report.object("address", answer.endpoint().toString(), "level", now));
             }
             session()

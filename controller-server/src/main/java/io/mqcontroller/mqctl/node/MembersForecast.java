@@ -24,19 +24,22 @@ final class MembersForecast {
         boolean known = members.getMembersList().stream()
                 .anyMatch(member -> member.getNodeId().equals(id));
         if (!known) {
-            throw new CallException(ExitCode.PRECONDITION, id + " is no member; \"mqctl node list\" shows all");
+            throw new CallException(
+                    ExitCode.PRECONDITION, id + " is not a member; \"mqctl node list\" lists the members");
         }
         return report(id, voters().filter(voter -> !voter.equals(id)).toList());
     }
 
     Report replacing(String voter, String learner) throws CallException {
         if (voters().noneMatch(voter::equals)) {
-            throw new CallException(ExitCode.PRECONDITION, voter + " does not vote; \"mqctl node list\" shows all");
+            throw new CallException(
+                    ExitCode.PRECONDITION, voter + " is not a voter; \"mqctl node list\" lists the members");
         }
         boolean learns = members.getMembersList().stream()
                 .anyMatch(member -> member.getNodeId().equals(learner) && member.getPart() == MemberPart.LEARNER);
         if (!learns) {
-            throw new CallException(ExitCode.PRECONDITION, learner + " is no learner; \"mqctl node add\" makes it one");
+            throw new CallException(
+                    ExitCode.PRECONDITION, learner + " is not a learner; add it with \"mqctl node add\" first");
         }
         return report(voter, voters().map(id -> id.equals(voter) ? learner : id).toList());
     }
@@ -49,7 +52,7 @@ final class MembersForecast {
 
     private static Report report(String removed, List<String> voters) throws CallException {
         if (voters.isEmpty()) {
-            throw new CallException(ExitCode.PRECONDITION, "nobody would vote any more");
+            throw new CallException(ExitCode.PRECONDITION, "cannot remove " + removed + ": it is the last voter");
         }
         int needed = voters.size() / 2 + 1;
         return new Report("NodeChangeForeseen")
@@ -57,7 +60,7 @@ final class MembersForecast {
                 .field("removed", removed)
                 .field("voters", voters)
                 .field("needed", needed)
-                .line("possible: " + String.join(", ", voters) + " would vote, " + needed + " of " + voters.size()
-                        + " would have to be up; " + removed + " could never come back under this id");
+                .line("possible: " + String.join(", ", voters) + " would vote, with a quorum of " + needed + "; the id "
+                        + removed + " could never be reused");
     }
 }

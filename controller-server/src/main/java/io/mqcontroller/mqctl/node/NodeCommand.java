@@ -6,6 +6,7 @@ import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.AddLearner;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Member;
@@ -41,9 +42,9 @@ import picocli.CommandLine.Parameters;
             NodeDrainCommand.Begin.class,
             NodeDrainCommand.End.class
         },
-        description = "Shows who the controllers are, and changes that, one at a time, while they serve.")
+        description = "Lists the controllers, and changes the membership online, one change at a time.")
 public final class NodeCommand extends CommandGroup {
-    @Command(name = "list", description = "Shows the members by the configuration in force, and how far each one is.")
+    @Command(name = "list", description = "Lists the current members with their role and lag.")
     static final class ListAll extends SessionCommand {
 
         @Override
@@ -88,7 +89,7 @@ public final class NodeCommand extends CommandGroup {
                 .field("members", fields)
                 .field("removed", members.getRemovedList())
                 .table(table);
-        return members.getCommitted() ? report : report.line("A change of the members is under way.");
+        return members.getCommitted() ? report : report.line("A membership change is in progress.");
     }
 
     /** Base class of membership changes; with a time limit, it repeats the request until the change is possible. */
@@ -98,7 +99,7 @@ public final class NodeCommand extends CommandGroup {
                 List.of("NOT_CAUGHT_UP:", "CHANGE_UNDER_WAY:", "NOT_READY:", "TRANSFERRING:");
 
         private static final String MADE_OR_NOT =
-                "a change is made whole or not at all; \"mqctl node list\" shows what is in force";
+                "membership changes are atomic; \"mqctl node list\" shows the current members";
 
         @Option(
                 names = "--wait",
@@ -106,7 +107,7 @@ public final class NodeCommand extends CommandGroup {
                 arity = "0..1",
                 fallbackValue = "5m",
                 converter = Session.TimeConverter.class,
-                description = "Wait until it is possible and done, so long at most. Without TIME: 5m.")
+                description = "Wait up to TIME until the change is possible and committed. Default TIME: 5m.")
         private Duration atMost = Duration.ZERO;
 
         public static MembersReply members(Controllers controllers) throws CallException {
@@ -144,7 +145,9 @@ public final class NodeCommand extends CommandGroup {
                 await(
                         () -> {
                             done[0] = members(controllers);
-                            return done[0].getCommitted() ? Optional.empty() : Optional.of("it is not committed yet");
+                            return done[0].getCommitted()
+                                    ? Optional.empty()
+                                    : Optional.of("the change is not committed yet");
                         },
                         MADE_OR_NOT);
             }
@@ -164,7 +167,7 @@ public final class NodeCommand extends CommandGroup {
         /** @throws CallException unless the user has said that it is meant */
         static void assertMeant(boolean yes, String what) throws CallException {
             if (!yes) {
-                throw new CallException(ExitCode.USAGE, what + ": give --yes if that is meant, or --dry-run");
+                throw new CallException(ExitCode.USAGE, what + "; add --yes to confirm, or --dry-run to preview");
             }
         }
     }
@@ -172,27 +175,31 @@ public final class NodeCommand extends CommandGroup {
     @Command(
             name = "add",
             description = {
-                "Adds a controller that runs already, with controllerInitialClusterState=existing and an empty store.",
-                "It gets the log and does not vote until it is promoted. With --wait: until it has the log."
+                "Adds a controller as a learner. Start it first, with an empty store and"
+                        + " controllerInitialClusterState=existing.",
+                "A learner replicates the Raft log but does not vote until it is promoted. --wait waits until it"
+                        + " has caught up."
             })
     static final class Add extends Change {
         /** So near to the end of the log is near enough to be promoted. */
         private static final long SMALL_LAG = 100;
 
-        @Parameters(paramLabel = "ID", description = "Its controllerDLegerSelfId; never used in this cluster before.")
+        @Parameters(
+                paramLabel = "ID",
+                description = "The new controller's controllerDLegerSelfId. The cluster must never have used this id.")
         private String id;
 
         @Option(
                 names = "--address",
                 required = true,
                 paramLabel = "HOST:PORT",
-                description = "Where the others reach it.")
+                description = "The address that the other controllers connect to.")
         private String address;
 
         @Option(
                 names = "--advertised",
                 paramLabel = "HOST:PORT",
-                description = "Where brokers reach it, if that is somewhere else.")
+                description = "The address that brokers connect to, if it differs from --address.")
         private String advertised = "";
 
         @Override
@@ -208,7 +215,7 @@ public final class NodeCommand extends CommandGroup {
             if (waits()) {
                 await(
                         () -> lagOf(members(controllers)),
-                        id + " is added, and goes on getting the log; \"mqctl node list\" shows how far it is");
+                        id + " was added and keeps catching up; \"mqctl node list\" shows its lag");
                 return show(members(controllers));
             }
             return show(members);
@@ -221,16 +228,19 @@ public final class NodeCommand extends CommandGroup {
                             member.getLagKnown() && member.getMatchIndex() > 0 && member.getLagEntries() <= SMALL_LAG;
                     return near
                             ? Optional.empty()
-                            : Optional.of(id + " lacks " + member.getLagEntries() + " entries of the log");
+                            : Optional.of(id + " lags by "
+                                    + Plural.count(member.getLagEntries(), "Raft log entry", "Raft log entries"));
                 }
             }
-            throw new CallException(ExitCode.FAILED, id + " was removed meanwhile");
+            throw new CallException(ExitCode.FAILED, id + " was removed while this command was waiting");
         }
     }
 
-    @Command(name = "promote", description = "Lets a learner vote. With --wait: as soon as it has caught up.")
+    @Command(
+            name = "promote",
+            description = "Promotes a learner to a voter. --wait waits until the learner has caught up.")
     static final class Promote extends Change {
-        @Parameters(paramLabel = "ID", description = "The learner.")
+        @Parameters(paramLabel = "ID", description = "The id of the learner.")
         private String id;
 
         @Override
@@ -245,17 +255,17 @@ public final class NodeCommand extends CommandGroup {
     @Command(
             name = "remove",
             description = {
-                "Takes a controller out for good; its id can't be used again.",
-                "The leader can be removed, too: another one leads afterwards."
+                "Permanently removes a controller. Its id cannot be reused.",
+                "If the leader is removed, another controller becomes the leader."
             })
     static final class Remove extends Change {
-        @Parameters(paramLabel = "ID", description = "The controller.")
+        @Parameters(paramLabel = "ID", description = "The id of the controller.")
         private String id;
 
-        @Option(names = "--yes", description = "Do it; without this nothing is changed.")
+        @Option(names = "--yes", description = "Confirm the change. Required unless --dry-run is given.")
         private boolean yes;
 
-        @Option(names = "--dry-run", description = "Only say who would vote afterwards.")
+        @Option(names = "--dry-run", description = "Show the resulting voters, and change nothing.")
         private boolean dryRun;
 
         @Override
@@ -264,7 +274,7 @@ public final class NodeCommand extends CommandGroup {
             if (dryRun) {
                 return foresee(new MembersForecast(members(controllers)).removing(id));
             }
-            assertMeant(yes, id + " would be removed for good");
+            assertMeant(yes, id + " would be removed permanently");
             return show(request(
                     controllers,
                     MembershipRequest.newBuilder()
@@ -274,19 +284,18 @@ public final class NodeCommand extends CommandGroup {
 
     @Command(
             name = "replace",
-            description =
-                    "A learner takes the place of a voter, in one step. With --wait: as soon as it has caught up.")
+            description = "Replaces a voter with a learner in one step. --wait waits until the learner has caught up.")
     static final class Replace extends Change {
-        @Parameters(index = "0", paramLabel = "OLD", description = "The voter that goes, for good.")
+        @Parameters(index = "0", paramLabel = "OLD", description = "The id of the voter to remove permanently.")
         private String voter;
 
-        @Parameters(index = "1", paramLabel = "NEW", description = "The learner that votes instead.")
+        @Parameters(index = "1", paramLabel = "NEW", description = "The id of the learner to promote.")
         private String learner;
 
-        @Option(names = "--yes", description = "Do it; without this nothing is changed.")
+        @Option(names = "--yes", description = "Confirm the change. Required unless --dry-run is given.")
         private boolean yes;
 
-        @Option(names = "--dry-run", description = "Only say who would vote afterwards.")
+        @Option(names = "--dry-run", description = "Show the resulting voters, and change nothing.")
         private boolean dryRun;
 
         @Override
@@ -295,7 +304,7 @@ public final class NodeCommand extends CommandGroup {
             if (dryRun) {
                 return foresee(new MembersForecast(members(controllers)).replacing(voter, learner));
             }
-            assertMeant(yes, voter + " would be removed for good, and " + learner + " vote instead");
+            assertMeant(yes, voter + " would be removed permanently and replaced by " + learner);
             return show(request(
                     controllers,
                     MembershipRequest.newBuilder()
@@ -304,12 +313,12 @@ public final class NodeCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "transfer", description = "Has another controller lead; brokers notice nothing.")
+    @Command(name = "transfer", description = "Transfers leadership to another controller. Brokers are not affected.")
     static final class Transfer extends Change {
         @Parameters(
                 paramLabel = "ID",
                 arity = "0..1",
-                description = "Who. Without it: the one that has most of the log.")
+                description = "The id of the new leader. Default: the controller with the most complete Raft log.")
         private String id = "";
 
         @Override

@@ -31,7 +31,7 @@ final class NodeDrainCommand {
                                                 NodeDrainRequest.newBuilder().setDrained(drained))))
                         .get(0);
                 if (!answer.isThere()) {
-                    throw new CallException(ExitCode.UNAVAILABLE, id + " does not answer: " + answer.failure());
+                    throw new CallException(ExitCode.UNAVAILABLE, id + " does not respond: " + answer.failure());
                 }
                 return Controllers.checked(answer.frame(), endpoint)
                         .getOperator()
@@ -39,18 +39,18 @@ final class NodeDrainCommand {
                         .getLeads();
             }
         }
-        throw new CallException(ExitCode.PRECONDITION, id + " is no member; \"mqctl node list\" shows all");
+        throw new CallException(ExitCode.PRECONDITION, id + " is not a member; \"mqctl node list\" lists the members");
     }
 
     @Command(
             name = "drain",
             description = {
-                "Before a controller is stopped: it hands leadership on, and /readyz says that it is not ready.",
-                "It votes as before. The end of its process, or undrain, ends that."
+                "Prepares a controller for a stop: it transfers leadership, and /readyz reports it as not ready.",
+                "The controller still votes. The drain ends with \"mqctl node undrain\" or when the process exits."
             })
     static final class Begin extends SessionCommand {
 
-        @Parameters(paramLabel = "ID", description = "The controller.")
+        @Parameters(paramLabel = "ID", description = "The id of the controller.")
         private String id;
 
         @Override
@@ -60,15 +60,19 @@ final class NodeDrainCommand {
                     .print(new Report("NodeDrain")
                             .field("id", id)
                             .field("leads", leads)
-                            .line(leads ? "drained: " + id + " leads still, for nobody took over" : "drained: " + id));
+                            .line(
+                                    leads
+                                            ? "drained: " + id
+                                                    + " is still the leader, because no other controller took over; see \"mqctl status\""
+                                            : "drained: " + id));
             return (leads ? ExitCode.FAILED : ExitCode.OK).number();
         }
     }
 
-    @Command(name = "undrain", description = "Ends a drain of a controller.")
+    @Command(name = "undrain", description = "Ends the drain of a controller.")
     static final class End extends SessionCommand {
 
-        @Parameters(paramLabel = "ID", description = "The controller.")
+        @Parameters(paramLabel = "ID", description = "The id of the controller.")
         private String id;
 
         @Override

@@ -29,10 +29,11 @@ import picocli.CommandLine.Parameters;
         name = "security",
         subcommands = SecurityInitCommand.class,
         description = {
-            "Shows who has asked for something without a right to it in the last ten minutes, and whether it was refused.",
-            "With \"check\" exit code 1 if there was anybody: then authenticationEnabled=true would shut somebody out.",
-            "With \"check-tls\" exit code 1 if a broker or controller is connected without TLS: then"
-                    + " tls.server.mode=enforcing would."
+            "Shows the clients that sent unauthorized requests in the last ten minutes, and whether such"
+                    + " requests are rejected.",
+            "\"check\" exits with 1 if there was such a client: authenticationEnabled=true would reject it.",
+            "\"check-tls\" exits with 1 if a broker or controller is connected without TLS:"
+                    + " tls.server.mode=enforcing would reject it."
         })
 public final class SecurityCommand extends SessionCommand {
     /** What this command asks for. Every other client that asks for the members goes on to a request that is listed. */
@@ -41,14 +42,14 @@ public final class SecurityCommand extends SessionCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "check|check-tls",
-            description = "Tell by the exit code whether the next step is safe.")
+            description = "Report through the exit code whether enforcement is safe.")
     private String check = "";
 
     @Override
     public Integer call() throws CallException {
         if (!List.of("", "check", "check-tls").contains(check)) {
             throw new CallException(
-                    ExitCode.USAGE, "\"" + check + "\" is no action; expected check, check-tls or init");
+                    ExitCode.USAGE, "unknown action \"" + check + "\"; expected check, check-tls or init");
         }
         Controllers controllers = session().controllers();
         Table nodes = new Table("CONTROLLER", "TLS", "AUTHENTICATION", "IN FORCE");
@@ -122,7 +123,7 @@ public final class SecurityCommand extends SessionCommand {
         if (!everybody.isEmpty()) {
             report.table(lacking);
         } else if (!unchecked) {
-            report.line("nobody asked for anything without a right to it", Tone.GOOD);
+            report.line("no client sent an unauthorized request", Tone.GOOD);
         }
         session().print(report);
         return exitCode(check.isEmpty() || everybody.isEmpty() && !unanswered);

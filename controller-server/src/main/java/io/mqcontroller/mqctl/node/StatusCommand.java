@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 /** {@code mqctl status}: all controllers in one table. */
 @Command(
         name = "status",
-        description = "Shows all controllers: who leads, how far each one is, and what is wrong with it.")
+        description = "Shows the most severe group problem, and the role, lag and health of each controller.")
 public final class StatusCommand extends SessionCommand {
 
     @Override
@@ -58,7 +58,7 @@ public final class StatusCommand extends SessionCommand {
                         "-",
                         "-",
                         "-",
-                        Cell.of((cluster.rejected() ? "" : "no answer: ") + node.failure(), Tone.BAD));
+                        Cell.of((cluster.rejected() ? "" : "no response: ") + node.failure(), Tone.BAD));
                 nodes.add(Report.object(
                         "id",
                         node.id().isEmpty() ? null : node.id(),
@@ -91,25 +91,28 @@ public final class StatusCommand extends SessionCommand {
         if (!cluster.isReached() && cluster.rejected()) {
             report.line("Rejected: " + cluster.whyUnreached(), Tone.BAD);
         } else if (!cluster.isReached()) {
-            report.line("No controller answers. Is the address right?", Tone.BAD);
+            report.line("No controller responds. Check the address, and that the controllers are running.", Tone.BAD);
         } else if (cluster.leader().isEmpty()) {
             report.line(
-                    "Nobody leads: masters go on, but none that dies is replaced until a majority of the controllers is up.",
+                    "The controllers have no leader: brokers keep their roles, but failover is unavailable until a"
+                            + " majority of the controllers is up.",
                     Tone.BAD);
         }
         if (cluster.isReached()) {
             cluster.nodes().stream()
                     .filter(node -> node.said().isEmpty())
-                    .forEach(node -> report.line("Controller " + node.name() + " does not answer", Tone.BAD));
+                    .forEach(node -> report.line("Controller " + node.name() + " does not respond", Tone.BAD));
             cluster.nodes().stream()
                     .filter(node -> !node.through().isEmpty())
                     .forEach(node -> report.line(
-                            "Controller " + node.name() + " answers " + node.through() + ", but not this machine",
+                            "Controller " + node.name() + " is reachable from " + node.through()
+                                    + ", but not from this machine",
                             Tone.WARNING));
         }
         cluster.strangers()
                 .forEach(stranger -> report.line(
-                        "No controller has the address " + stranger + ": leave it out, in the file, too",
+                        "No controller has the address " + stranger
+                                + ": remove it from the endpoints and from the configuration file",
                         Tone.WARNING));
         cluster.problems().ifPresent(problems -> {
             report.line(Problems.sentence(problems));

@@ -49,7 +49,7 @@ public final class Problems {
 
     /** Adds what to do, the least harmful first. */
     public static void addSteps(Report report, GroupProblem problem) {
-        report.line("What to do, the least harmful first:");
+        report.line("What to do, safest step first:");
         int number = 0;
         for (ProblemStep step : problem.getStepsList()) {
             if (step.getCode().equals("LOOK")) {
@@ -64,7 +64,7 @@ public final class Problems {
                 report.line("     Risk: " + step.getRisk(), Tone.WARNING);
             }
         }
-        report.line("  " + ++number + ". More: " + problem.getRunbook());
+        report.line("  " + ++number + ". Runbook: " + problem.getRunbook());
     }
 
     /** The summary, without single groups. */

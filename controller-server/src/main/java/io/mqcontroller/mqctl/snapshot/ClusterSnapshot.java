@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.snapshot;
 import com.google.protobuf.CodedOutputStream;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.SnapshotCodec;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.snapshot.ClusterSnapshotHeader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -55,9 +56,9 @@ public record ClusterSnapshot(ClusterSnapshotHeader header, ReplicatedState stat
 
     private static void assertKnown(byte[] first) throws IOException {
         if (first.length < MAGIC.length || !Arrays.equals(first, 0, MAGIC.length - 1, MAGIC, 0, MAGIC.length - 1)) {
-            throw new IOException("it is no snapshot of a cluster");
+            throw new IOException("it is not a cluster snapshot");
         } else if (first[MAGIC.length - 1] != VERSION) {
-            throw new IOException("it is of version " + first[MAGIC.length - 1] + ", but this mqctl reads version "
+            throw new IOException("it has format version " + first[MAGIC.length - 1] + ", but this mqctl reads version "
                     + VERSION + " only");
         }
     }
@@ -69,7 +70,7 @@ public record ClusterSnapshot(ClusterSnapshotHeader header, ReplicatedState stat
             for (long left = bytes; left > 0; ) {
                 int count = in.read(buffer, 0, (int) Math.min(left, buffer.length));
                 if (count < 0) {
-                    throw new IOException("it grew shorter while it was read");
+                    throw new IOException("it was truncated while it was being read");
                 }
                 digest.update(buffer, 0, count);
                 left -= count;
@@ -92,13 +93,13 @@ public record ClusterSnapshot(ClusterSnapshotHeader header, ReplicatedState stat
             ClusterSnapshotHeader header = ClusterSnapshotHeader.parseDelimitedFrom(in);
             long whole = header == null ? 0 : lengthWith(header);
             if (header == null || fileBytes < whole) {
-                return "it was cut short: it has " + fileBytes + " bytes"
+                return "it is truncated: it has " + Plural.count(fileBytes, "byte")
                         + (header == null ? "" : ", and should have " + whole);
             }
         } catch (IOException unreadable) {
-            return "it is damaged, or was cut short: its header can't be read";
+            return "it is corrupt or truncated: its header is unreadable";
         }
-        return "it is damaged: its hash is not the one that was written";
+        return "it is corrupt: its content does not match its hash";
     }
 
     private static long lengthWith(ClusterSnapshotHeader header) {

@@ -36,15 +36,16 @@ public final class RestoredStore {
     public static Optional<String> hindrance(ControllerConfig config, ClusterSnapshot snapshot) {
         Path store = storeOf(config);
         if (config.cluster().equals(snapshot.header().getControllerCluster())) {
-            return Optional.of("the snapshot is of the cluster " + config.cluster()
-                    + ", and so would be the restored controllers: give them another controllerDLegerGroup, so that"
-                    + " one of the old cluster that is still somewhere never takes them for its own");
+            return Optional.of("the snapshot and the configuration both name the cluster " + config.cluster()
+                    + "; set another controllerDLegerGroup, so that a surviving controller of the old cluster cannot"
+                    + " join the restored cluster");
         } else if (config.joins()) {
             return Optional.of(
-                    "a controller with controllerInitialClusterState=existing gets everything from its leader:"
-                            + " restore the first ones of the new cluster");
+                    "a controller with controllerInitialClusterState=existing gets its state from the leader;"
+                            + " restore only the initial members of the new cluster");
         } else if (Files.exists(store) || Files.exists(store.resolveSibling(store.getFileName() + ".being-replaced"))) {
-            return Optional.of("there is a store at " + store + " already; move it away if it is not needed any more");
+            return Optional.of(
+                    "a controller store already exists at " + store + "; move it away if it is no longer needed");
         }
         return Optional.empty();
     }

@@ -31,19 +31,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "snapshot",
         subcommands = {SnapshotCommand.Save.class, SnapshotCommand.Status.class, SnapshotCommand.Restore.class},
-        description = "Keeps the state of a cluster in a file, and makes a new cluster from it.")
+        description = "Backs up the controllers' state to a file, and restores a new cluster from it.")
 public final class SnapshotCommand extends CommandGroup {
     @Command(
             name = "save",
             description = {
-                "Writes the state of the cluster, as its leader holds it at one moment, to a file.",
-                "Everything that was acknowledged before is in it. The file appears when it is whole."
+                "Writes a consistent snapshot of the leader's state to a file.",
+                "The snapshot contains every change that was committed before. The file appears only when it is complete."
             })
     static final class Save extends SessionCommand {
         /** Each change of the leader meanwhile makes it begin anew. */
         private static final int ATTEMPTS = 3;
 
-        @Parameters(paramLabel = "FILE", description = "Where to; must not be there.")
+        @Parameters(paramLabel = "FILE", description = "The file to create; it must not exist.")
         private Path file;
 
         @Override
@@ -56,7 +56,8 @@ public final class SnapshotCommand extends CommandGroup {
             if (!saved) {
                 throw new CallException(
                         ExitCode.UNAVAILABLE,
-                        "the leader changed again and again, or is too busy to tell its state; nothing was written");
+                        "cannot take a snapshot: the leader changed repeatedly or is too busy; nothing was written."
+                                + " Check \"mqctl status\" and retry");
             }
             session().print(report("Snapshot", file, read(file)));
             return ExitCode.OK.number();
@@ -71,7 +72,8 @@ public final class SnapshotCommand extends CommandGroup {
             try (SnapshotWriter writer = new SnapshotWriter(file, headerOf(part))) {
                 return session().onInterrupt().during(() -> abandon(writer), () -> write(controllers, part, writer));
             } catch (FileAlreadyExistsException e) {
-                throw new CallException(ExitCode.PRECONDITION, file + " is there already; nothing was written");
+                throw new CallException(
+                        ExitCode.PRECONDITION, file + " already exists; nothing was written. Choose another file");
             } catch (IOException e) {
                 throw cantWrite(e);
             }
@@ -103,15 +105,15 @@ public final class SnapshotCommand extends CommandGroup {
         private String abandon(SnapshotWriter writer) {
             try {
                 writer.close();
-                return writer.isFinished() ? file + " is written" : "nothing was written";
+                return writer.isFinished() ? file + " was written" : "nothing was written";
             } catch (IOException e) {
-                return "what was written is beside " + file + ": " + e;
+                return "an incomplete file remains next to " + file + ": " + e;
             }
         }
 
         private CallException cantWrite(IOException e) {
-            String reason = e instanceof NoSuchFileException ? "there is no such folder" : e.toString();
-            return new CallException(ExitCode.FAILED, file + " can't be written: " + reason);
+            String reason = e instanceof NoSuchFileException ? "its directory does not exist" : e.toString();
+            return new CallException(ExitCode.FAILED, "cannot write " + file + ": " + reason);
         }
 
         private static SnapshotReply ask(Controllers controllers, long capture, long offset) throws CallException {
@@ -140,12 +142,12 @@ public final class SnapshotCommand extends CommandGroup {
     @Command(
             name = "status",
             description = {
-                "Shows what is in a file, and checks all of it. Asks no controller.",
-                "Exit code 0: it is whole, 1: it is not, and the message says why."
+                "Verifies a snapshot file and summarizes its content. Does not contact a controller.",
+                "Exit codes: 0 the file is intact, 1 it is corrupt or unreadable."
             })
     static final class Status extends SessionCommand {
 
-        @Parameters(paramLabel = "FILE", description = "Written by \"mqctl snapshot save\".")
+        @Parameters(paramLabel = "FILE", description = "A file written by \"mqctl snapshot save\".")
         private Path file;
 
         @Override
@@ -158,17 +160,19 @@ public final class SnapshotCommand extends CommandGroup {
     @Command(
             name = "restore",
             description = {
-                "Makes the store of one of the first controllers of a new cluster from a file. Asks no controller.",
-                "To be done with the same file for each of them, before any is started. The new cluster has a name of its own"
-                        + " (controllerDLegerGroup). It knows the groups and their replicas, and elects a master for each"
-                        + " among those that are alive, by their logs: who was master and in sync may have changed since.",
-                "Epochs and new broker ids begin far above those in the file, so that they never go back."
+                "Creates the store of an initial member of a new cluster from a snapshot file. Does not contact"
+                        + " a controller.",
+                "Run it with the same file for every initial member, before you start any of them. The new"
+                        + " cluster needs a new controllerDLegerGroup. Groups and replicas are restored. Masters and"
+                        + " SyncStateSets may be outdated, so each group elects a master by the commit logs of its live"
+                        + " replicas.",
+                "Epochs and new broker ids start far above those in the file, so that they never decrease."
             })
     static final class Restore extends StoreCommand.OfConfiguration {
-        @Parameters(paramLabel = "FILE", description = "Written by \"mqctl snapshot save\".")
+        @Parameters(paramLabel = "FILE", description = "A file written by \"mqctl snapshot save\".")
         private Path file;
 
-        @Option(names = "--dry-run", description = "Only say whether it is possible.")
+        @Option(names = "--dry-run", description = "Check whether the restore is possible, and change nothing.")
         private boolean dryRun;
 
         @Override
@@ -191,8 +195,8 @@ public final class SnapshotCommand extends CommandGroup {
                             .field("store", store.toString())
                             .line(
                                     dryRun
-                                            ? "possible: " + store + " would be made"
-                                            : "made: " + store + " of controller " + config.self() + " of the cluster "
+                                            ? "possible: " + store + " would be created"
+                                            : "made: " + store + " for controller " + config.self() + " of the cluster "
                                                     + config.cluster()));
             return ExitCode.OK.number();
         }
@@ -202,7 +206,8 @@ public final class SnapshotCommand extends CommandGroup {
                 RestoredStore.make(config, snapshot);
             } catch (IOException e) {
                 throw new CallException(
-                        ExitCode.FAILED, "no store could be made at " + RestoredStore.storeOf(config) + ": " + e);
+                        ExitCode.FAILED,
+                        "cannot create the controller store at " + RestoredStore.storeOf(config) + ": " + e);
             }
         }
     }
@@ -211,9 +216,9 @@ public final class SnapshotCommand extends CommandGroup {
         try {
             return ClusterSnapshot.read(file);
         } catch (NoSuchFileException e) {
-            throw new CallException(ExitCode.PRECONDITION, file + " is not there");
+            throw new CallException(ExitCode.PRECONDITION, file + " does not exist");
         } catch (IOException e) {
-            throw new CallException(ExitCode.FAILED, file + " can't be used: " + e.getMessage());
+            throw new CallException(ExitCode.FAILED, "cannot use " + file + ": " + e.getMessage());
         }
     }
 

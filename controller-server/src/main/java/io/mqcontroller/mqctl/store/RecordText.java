@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.store;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.config.Plural;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ final class RecordText {
             return "in sync " + text(r.syncStateSet());
         } else if (record instanceof MetadataRecord.GroupCreated r) {
             return "group created"
-                    + (r.masterEpoch() > 0 ? ", once more: its epochs go on from " + r.masterEpoch() : "");
+                    + (r.masterEpoch() > 0 ? ", again: its epochs continue from " + r.masterEpoch() : "");
         } else if (record instanceof MetadataRecord.ReplicaAdded r) {
             return "replica " + r.id() + " added at " + r.address();
         } else if (record instanceof MetadataRecord.ReplicaRegistered r) {
@@ -28,22 +29,22 @@ final class RecordText {
         } else if (record instanceof MetadataRecord.ReplicaDrained r) {
             return "replica " + r.id() + (r.drained() ? " drained" : " undrained");
         } else if (record instanceof MetadataRecord.WeakestAckRuleChanged r) {
-            return "weakest rule of acknowledgement: "
+            return "weakest acknowledgement rule: "
                     + r.rule().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         } else if (record instanceof MetadataRecord.ReplicaLogParted r) {
             return r.at().isPresent()
-                    ? "replica " + r.id() + " has other messages than the first master from " + r.at().getAsLong()
-                            + " on"
-                    : "replica " + r.id() + " has no other messages than the first master";
+                    ? "replica " + r.id() + " diverges from the first master at offset " + r.at().getAsLong()
+                    : "replica " + r.id() + " does not diverge from the first master";
         } else if (record instanceof MetadataRecord.ReplicaLogMarked r) {
-            return "replica " + r.id() + (r.mark().hasRestarted() ? " restarted; it had" : " has") + " its log up to "
-                    + r.mark().writtenOffset() + ", on disk up to " + r.mark().durableOffset();
+            return "replica " + r.id() + (r.mark().hasRestarted() ? " restarted; it had" : " has")
+                    + " its commit log up to " + r.mark().writtenOffset() + ", on disk up to "
+                    + r.mark().durableOffset();
         } else if (record instanceof MetadataRecord.PromotionChanged r) {
             return r.promotion()
                     .map(open -> "former members " + text(open.formerMembers()) + " stay electable")
                     .orElse("the master may accept writes");
         } else if (record instanceof MetadataRecord.ReplicasRemoved r) {
-            return "replicas " + text(r.ids()) + " removed";
+            return Plural.form(r.ids().size(), "replica ", "replicas ") + text(r.ids()) + " removed";
         } else if (record instanceof MetadataRecord.GroupRemoved) {
             return "group removed";
         } else if (record instanceof MetadataRecord.MasterLeaseChanged r) {

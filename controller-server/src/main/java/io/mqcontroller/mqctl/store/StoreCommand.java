@@ -6,9 +6,11 @@ import io.mqcontroller.controller.config.InvalidConfigException;
 import io.mqcontroller.mqctl.client.CommandGroup;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.HardState;
 import io.mqcontroller.raft.core.NodeId;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Option;
             StoreCommand.Verify.class,
             StorePeersCommand.class
         },
-        description = "Looks into the store of a controller that is stopped. Only peers --set changes it.")
+        description = "Inspects the store of a stopped controller. Only \"peers --set\" changes the store.")
 public final class StoreCommand extends CommandGroup {
     /** Base class of commands that read the store named in a configuration file. */
     public abstract static class OfConfiguration extends SessionCommand {
@@ -39,7 +41,7 @@ public final class StoreCommand extends CommandGroup {
                 names = {"-c", "--config"},
                 required = true,
                 paramLabel = "FILE",
-                description = "The configuration of the controller whose store it is.")
+                description = "The configuration file of the controller that owns the store.")
         private Path file;
 
         public ControllerConfig config() throws CallException {
@@ -58,7 +60,8 @@ public final class StoreCommand extends CommandGroup {
 
     @Command(
             name = "inspect",
-            description = "Shows what is in it: term, vote, log, snapshot, and the groups at its commit index.")
+            description =
+                    "Summarizes the store: term, vote, Raft log, snapshot, and the number of groups at the commit index.")
     public static final class Inspect extends OfConfiguration {
 
         @Override
@@ -86,7 +89,9 @@ public final class StoreCommand extends CommandGroup {
                             "snapshot",
                             snapshot.map(s -> "up to " + s.last().index() + ", " + s.sizeBytes() + " bytes")
                                     .orElse("-"))
-                    .row("lost what it held", hard.isRecovering() ? "yes, and was not filled since" : "no")
+                    .row(
+                            new Cell("recovering", "lost what it held", Tone.NONE),
+                            hard.isRecovering() ? "yes, it lost its data and has not caught up yet" : "no")
                     .row("state after", after)
                     .row("groups", image.state().metadata().groups().size());
             return new Report("Store")
@@ -108,15 +113,16 @@ public final class StoreCommand extends CommandGroup {
     @Command(
             name = "verify",
             description = {
-                "Reads all of it, and checks it as the controller does at its start; with --against also whether another one of"
-                        + " the cluster holds the same.",
-                "Exit code 0: it is whole, and the same. 1: it is damaged, or not the same, and the message says where."
+                "Verifies the entire store, as the controller does at startup. With --against, also compares it"
+                        + " with another controller's store.",
+                "Exit codes: 0 the store is intact and matches, 1 it is corrupt or differs; the output says where."
             })
     static final class Verify extends OfConfiguration {
         @Option(
                 names = "--against",
                 paramLabel = "FILE",
-                description = "The configuration of another controller that is stopped: compare what both must hold.")
+                description =
+                        "The configuration file of another stopped controller. Compares the entries that both have committed.")
         private Path other;
 
         @Override
@@ -134,7 +140,8 @@ public final class StoreCommand extends CommandGroup {
             int entries = image.recovered().entries().size();
             report.field(field, entries)
                     .line(
-                            config.self() + " is whole: " + entries + " entries, each sound behind the one before",
+                            config.self() + " is intact: " + Plural.count(entries, "Raft log entry", "Raft log entries")
+                                    + " verified",
                             Tone.GOOD);
         }
 
@@ -143,7 +150,7 @@ public final class StoreCommand extends CommandGroup {
             if (!others.cluster().equals(config.cluster())) {
                 throw new CallException(
                         ExitCode.USAGE,
-                        other + " is of the cluster " + others.cluster() + ", not of " + config.cluster());
+                        other + " belongs to the cluster " + others.cluster() + ", not to " + config.cluster());
             }
             StoreImage othersImage = StoreImage.read(others);
             describe(report, "entriesOfOther", others, othersImage);
@@ -151,7 +158,7 @@ public final class StoreCommand extends CommandGroup {
                     .orElseThrow(
                             () -> new CallException(
                                     ExitCode.PRECONDITION,
-                                    "they can't be compared: the snapshot of one covers all that the other knows to be committed"));
+                                    "cannot compare the stores: the snapshot of one store is newer than the commit index of the other"));
             report.field("other", others.self().value())
                     .field("comparedUpTo", comparison.upTo())
                     .field("same", comparison.same())
@@ -162,15 +169,16 @@ public final class StoreCommand extends CommandGroup {
                                     : null);
             if (comparison.same()) {
                 report.line(
-                        "They hold the same log and the same state up to entry " + comparison.upTo() + ".", Tone.GOOD);
+                        "The stores have the same Raft log and the same state up to entry " + comparison.upTo() + ".",
+                        Tone.GOOD);
             } else if (comparison.partAt().isPresent()) {
                 report.line(
-                        "Their logs differ from entry " + comparison.partAt().getAsLong()
-                                + " on: keep both stores, and report this as a bug.",
+                        "The Raft logs diverge at entry " + comparison.partAt().getAsLong()
+                                + ". Keep both stores and report this as a bug.",
                         Tone.BAD);
             } else {
                 report.line(
-                        "Their logs are the same, but not their states: keep both, and report this as a bug.",
+                        "The Raft logs match, but the states differ. Keep both stores and report this as a bug.",
                         Tone.BAD);
             }
             return comparison.same();

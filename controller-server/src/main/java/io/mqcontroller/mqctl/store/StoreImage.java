@@ -51,7 +51,7 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
         if (!Files.isDirectory(store)) {
             throw new CallException(
                     ExitCode.PRECONDITION,
-                    "there is no store at " + store + "; is this controller's configuration right?");
+                    "no controller store exists at " + store + "; check controllerStorePath in the configuration file");
         }
         try {
             assertNotInUse(store);
@@ -63,9 +63,9 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
                 Folders.delete(copy);
             }
         } catch (LogDamagedException e) {
-            throw new CallException(ExitCode.FAILED, "the store " + store + " is damaged: " + e.getMessage());
+            throw new CallException(ExitCode.FAILED, "the store " + store + " is corrupt: " + e.getMessage());
         } catch (IOException e) {
-            throw new CallException(ExitCode.FAILED, "the store " + store + " can't be read: " + e.getMessage());
+            throw new CallException(ExitCode.FAILED, "cannot read the store " + store + ": " + e.getMessage());
         }
     }
 

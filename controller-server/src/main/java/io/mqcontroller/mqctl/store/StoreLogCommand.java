@@ -7,6 +7,7 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -22,20 +23,20 @@ import picocli.CommandLine.Option;
 @Command(
         name = "log",
         description = {
-            "Shows the entries of its log, in words: what each changed, and whether it is known to be committed.",
-            "What the snapshot covers is not in the log any more. Entries that change nothing are left out."
+            "Decodes the Raft log: what each entry changed, and whether it is known to be committed.",
+            "Entries that the snapshot covers are no longer in the Raft log. Entries that change nothing are omitted."
         })
 final class StoreLogCommand extends StoreCommand.OfConfiguration {
-    @Option(names = "--from", paramLabel = "INDEX", description = "From this entry on.")
+    @Option(names = "--from", paramLabel = "INDEX", description = "The first entry to show.")
     private long from;
 
-    @Option(names = "--to", paramLabel = "INDEX", description = "Up to this entry.")
+    @Option(names = "--to", paramLabel = "INDEX", description = "The last entry to show.")
     private long to = Long.MAX_VALUE;
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Only what changed this group.")
+    @Option(names = "--group", paramLabel = "GROUP", description = "Show only the changes to this group.")
     private String group = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many lines, the newest ones. Default: 100.")
+    @Option(names = "--limit", paramLabel = "N", description = "Show the newest N lines. Default: 100.")
     private int limit = 100;
 
     /** @param group empty: it concerns all */
@@ -44,7 +45,7 @@ final class StoreLogCommand extends StoreCommand.OfConfiguration {
     @Override
     public Integer call() throws CallException {
         if (from > to || limit < 1) {
-            throw new CallException(ExitCode.USAGE, "--from is at most --to, and --limit is 1 or more");
+            throw new CallException(ExitCode.USAGE, "--from must not exceed --to, and --limit must be at least 1");
         }
         StoreImage image = StoreImage.read(config());
         List<Line> all = lines(image);
@@ -83,7 +84,9 @@ final class StoreLogCommand extends StoreCommand.OfConfiguration {
         Optional<GroupKey> group =
                 record instanceof MetadataRecord.OfGroup ofGroup ? Optional.of(ofGroup.group()) : Optional.empty();
         return new Line(
-                entry, group, RecordText.of(record) + (counts ? "" : "; without effect, for its leader led no more"));
+                entry,
+                group,
+                RecordText.of(record) + (counts ? "" : "; not applied, because its leader had lost leadership"));
     }
 
     private boolean isWanted(Line line) {
@@ -123,9 +126,10 @@ final class StoreLogCommand extends StoreCommand.OfConfiguration {
                 .field("more", more)
                 .table(table);
         if (lines.isEmpty()) {
-            report.line("The log has no such entry; \"mqctl store inspect\" shows from where to where it goes.");
+            report.line("No Raft log entry matches; \"mqctl store inspect\" shows the range of the Raft log.");
         } else if (more > 0) {
-            report.line(more + " older ones are left out; --limit shows more.");
+            report.line(
+                    Plural.count(more, "older line is", "older lines are") + " omitted; raise --limit to see more.");
         }
         return report;
     }

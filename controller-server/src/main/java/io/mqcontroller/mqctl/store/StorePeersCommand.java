@@ -27,16 +27,16 @@ import picocli.CommandLine.Option;
 /** {@code mqctl store peers}: shows and repairs the numbers by which a controller recognizes the stores of the others. */
 @Command(
         name = "peers",
-        description =
-                "Shows the number of this store, and those that it has recorded for the other controllers' stores.")
+        description = "Shows the number that identifies this store, and the numbers that it has recorded for the other"
+                + " controllers' stores.")
 final class StorePeersCommand extends StoreCommand.OfConfiguration {
     @Option(
             names = "--set",
             split = ",",
             paramLabel = "ID=NUMBER",
             description =
-                    "Replace all recorded numbers. Name every controller, this one too, with the number of its own store."
-                            + " Never name a controller that has lost its disk with the number of its new store.")
+                    "Replace all recorded numbers. List every controller, including this one, with the number of its"
+                            + " own store. If a controller has lost its disk, never list the number of its new store.")
     private Map<String, String> given;
 
     private record Numbers(long own, SortedMap<NodeId, Long> peers) {
@@ -98,7 +98,7 @@ final class StorePeersCommand extends StoreCommand.OfConfiguration {
                 restoreOwner(store);
             }
         } catch (IOException e) {
-            throw new CallException(ExitCode.FAILED, "the store " + store + " can't be written: " + e.getMessage());
+            throw new CallException(ExitCode.FAILED, "cannot write the store " + store + ": " + e.getMessage());
         }
     }
 

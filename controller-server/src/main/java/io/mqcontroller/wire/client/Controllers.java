@@ -133,7 +133,7 @@ public final class Controllers {
         BlockingQueue<Answer> told = new LinkedBlockingQueue<>();
         whom.forEach(endpoint -> begin(endpoint, request, told));
         Map<Endpoint, Answer> answers = new LinkedHashMap<>();
-        whom.forEach(endpoint -> answers.put(endpoint, new Answer(endpoint, null, "it took too long")));
+        whom.forEach(endpoint -> answers.put(endpoint, new Answer(endpoint, null, "timed out")));
         boolean answered = false;
         for (int left = whom.size(); left > 0; left--) {
             Answer answer = next(told, answered ? SLOW_MS : Long.MAX_VALUE);
@@ -250,14 +250,14 @@ public final class Controllers {
             String failure = endpoint + ": " + NetworkFailure.inWords(e);
             throw new CallException(
                     ExitCode.UNAVAILABLE,
-                    e instanceof RejectedException ? REJECTED + " (" + failure + ")" : "no answer from " + failure);
+                    e instanceof RejectedException ? REJECTED + " (" + failure + ")" : "no response from " + failure);
         }
     }
 
     static String nobodyAnswers(Map<Endpoint, String> failures, boolean rejected) {
         return rejected
                 ? REJECTED + " (" + describe(failures) + ")"
-                : "no answer from " + describe(failures) + "; is the address right?";
+                : "no response from " + describe(failures) + "; check the address";
     }
 
     /**
@@ -295,9 +295,9 @@ public final class Controllers {
                 if (changes) {
                     throw new CallException(
                             ExitCode.FAILED,
-                            "the connection to " + endpoint + " ended before it answered ("
+                            "the connection to " + endpoint + " closed before the response arrived ("
                                     + NetworkFailure.inWords(e)
-                                    + "): it may have happened or not; look, then decide");
+                                    + "): the outcome is unknown; check the current state before you retry");
                 }
                 throw e;
             }
@@ -329,7 +329,7 @@ public final class Controllers {
         if (code != ExitCode.OK) {
             throw new CallException(
                     code,
-                    status.getMessage() + " (" + status.getCode() + ", said by " + from + ")"
+                    status.getMessage() + " (" + status.getCode() + ", from " + from + ")"
                             + (status.getCode() == StatusCode.NO_PERMISSION ? "; " + REJECTED : ""));
         }
         return frame;

@@ -16,7 +16,7 @@ public record Endpoint(String host, int port) {
         return HostPort.read(text)
                 .map(address -> new Endpoint(address.host(), address.port()))
                 .orElseThrow(() -> new CallException(
-                        ExitCode.USAGE, "\"" + text + "\" is no endpoint; it must be " + HostPort.FORM));
+                        ExitCode.USAGE, "invalid endpoint \"" + text + "\"; expected " + HostPort.FORM));
     }
 
     /** Reads a list with commas or, as in {@code controllerAddr}, semicolons between the addresses. */

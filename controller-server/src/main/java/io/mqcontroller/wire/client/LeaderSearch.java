@@ -122,12 +122,13 @@ final class LeaderSearch {
         }
         return new CallException(
                 ExitCode.UNAVAILABLE,
-                "no controller that leads answers within " + controllers.timeoutMs() + " ms: "
+                "no leader responded within " + controllers.timeoutMs() + " ms: "
                         + Controllers.describe(failures) + "; "
                         + silentLeader
-                                .map(leader -> "the others say that " + leader + " leads: does this machine reach it?")
-                                .orElse("is a majority of the controllers up?")
-                        + " \"mqctl status\" shows each");
+                                .map(leader -> "the other controllers report " + leader
+                                        + " as the leader; check that this machine can reach it.")
+                                .orElse("check that a majority of the controllers is up.")
+                        + " \"mqctl status\" shows each controller");
     }
 
     private long leftMs() {

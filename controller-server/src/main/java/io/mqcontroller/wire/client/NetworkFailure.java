@@ -15,17 +15,17 @@ final class NetworkFailure {
     static String inWords(IOException e) {
         String message = e.getMessage() == null ? "" : e.getMessage();
         if (e instanceof SocketTimeoutException) {
-            return "it took too long";
+            return "timed out";
         } else if (e instanceof EOFException) {
-            return "it closed the connection";
+            return "the peer closed the connection";
         } else if (e instanceof NoRouteToHostException) {
-            return "there is no way to that machine";
+            return "no route to host";
         } else if (e instanceof ConnectException && message.contains("refused")) {
-            return "nothing listens there";
+            return "connection refused";
         } else if (e instanceof UnknownHostException && !message.contains(" ")) {
-            return "no host is known by the name " + message;
+            return "unknown host " + message;
         } else if (e instanceof SSLException) {
-            return "TLS failed: " + (message.isEmpty() ? "the other side ended it" : message);
+            return "TLS failed: " + (message.isEmpty() ? "the peer aborted the handshake" : message);
         }
         return message.isEmpty() ? "the connection failed" : message;
     }

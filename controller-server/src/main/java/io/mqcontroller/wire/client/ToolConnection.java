@@ -63,7 +63,7 @@ public final class ToolConnection implements AutoCloseable {
             throw e;
         } catch (EOFException | SocketException e) {
             if (login.currentTls().get().isEmpty() && speaksTls(endpoint, version, timeoutMs)) {
-                throw new RejectedException("it requires TLS");
+                throw new RejectedException("the controller requires TLS");
             }
             throw e;
         }
@@ -106,7 +106,7 @@ public final class ToolConnection implements AutoCloseable {
 
     /** Connects to the first machine that takes the connection: one name may stand for all controllers. */
     private static Socket connect(Endpoint endpoint, int timeoutMs) throws IOException {
-        IOException failure = new UnknownHostException("no host is known by the name " + endpoint.host());
+        IOException failure = new UnknownHostException("unknown host " + endpoint.host());
         for (InetAddress machine : machines(endpoint.host())) {
             Socket socket = new Socket();
             try {
@@ -142,7 +142,7 @@ public final class ToolConnection implements AutoCloseable {
         encrypted.startHandshake();
         X509Certificate shown = (X509Certificate) encrypted.getSession().getPeerCertificates()[0];
         if (RoleUri.rulesOutController(CertificateNames.of(shown))) {
-            throw new SSLPeerUnverifiedException("its certificate is not a controller's");
+            throw new SSLPeerUnverifiedException("the peer's certificate is not a controller certificate");
         }
         return encrypted;
     }
@@ -194,7 +194,7 @@ public final class ToolConnection implements AutoCloseable {
                         .put(payload)
                         .array());
         if (lastRequestId == 1 && in.readInt() != PREFACE) {
-            throw new IOException("who answers there is no controller of ours, or one that is too old for tools");
+            throw new IOException("the peer is not an mqcontroller, or is too old for mqctl");
         }
         while (true) {
             ServerFrame frame = ServerFrame.parseFrom(readPayload());
@@ -208,12 +208,12 @@ public final class ToolConnection implements AutoCloseable {
         int length = in.readInt();
         int checksum = in.readInt();
         if (length < 1 || length > MAX_PAYLOAD_BYTES) {
-            throw new IOException("an answer that claims to have " + length + " bytes");
+            throw new IOException("invalid response length: " + length + " bytes");
         }
         byte[] payload = new byte[length];
         in.readFully(payload);
         if (checksumOf(payload) != checksum) {
-            throw new IOException("an answer whose checksum is wrong");
+            throw new IOException("the response has a wrong checksum");
         }
         return payload;
     }

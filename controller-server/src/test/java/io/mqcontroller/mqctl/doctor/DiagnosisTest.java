@@ -56,9 +56,7 @@ class DiagnosisTest {
                 Map.of("n0", new MetricsText(QUICK)),
                 Map.of("n0", Map.of("httpListenPort", "1"), "n1", Map.of("httpListenPort", "2")));
         assertEquals("", toDo(diagnosis));
-        assertTrue(diagnosis
-                .findings()
-                .contains(new Finding("disk", "n0: 99 of 100 synced writes take at most 10 ms", "")));
+        assertTrue(diagnosis.findings().contains(new Finding("disk", "n0: p99 fsync latency is at most 10 ms", "")));
     }
 
     @Test
@@ -84,14 +82,14 @@ class DiagnosisTest {
         String toDo = toDo(diagnosis);
 
         for (String part : List.of(
-                "controllers: n2 at 10.0.0.3:9877 does not answer",
+                "controllers: n2 at 10.0.0.3:9877 does not respond",
                 "-> mqctl group describe C/a",
                 "versions: [1, 2]",
-                "clocks: they are 2h 13m apart",
-                "configuration: masterLeaseMillis differ",
-                "synced writes take at most 500 ms",
-                "n0: 476.8 MiB are free",
-                "may open 1024 files")) {
+                "clocks: the controllers' clocks are 2h 13m apart",
+                "configuration: the controllers have different values for masterLeaseMillis",
+                "fsync latency is at most 500 ms",
+                "n0: 476.8 MiB free",
+                "the open file limit is 1024")) {
             assertTrue(toDo.contains(part), () -> part + " is not in:\n" + toDo);
         }
     }

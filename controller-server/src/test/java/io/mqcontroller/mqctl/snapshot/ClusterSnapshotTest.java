@@ -91,7 +91,7 @@ class ClusterSnapshotTest {
         for (int length = 0; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
             IOException refused = assertThrows(IOException.class, () -> ClusterSnapshot.read(file));
-            String expected = length < 8 ? "no snapshot" : "cut short";
+            String expected = length < 8 ? "not a cluster snapshot" : "truncated";
             assertTrue(refused.getMessage().contains(expected), length + ": " + refused.getMessage());
         }
     }

@@ -138,23 +138,27 @@ class SecuredClusterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "status, 3, it requires TLS",
+        "status, 3, the controller requires TLS",
         "status --tls, 3, needs the role",
         "status --ca ADMIN/ca.pem --user admin --secret-file ADMIN/ca.pem, 3, admin",
         "status --cert GROUP/cert.pem --key GROUP/key.pem, 3, is a broker",
         "status --ca ADMIN/../../other-ca.pem, 3, TLS failed",
-        "health, 2, it requires TLS",
+        "health, 2, the controller requires TLS",
         "doctor, 3, --ca",
         "features --tls, 3, --ca",
-        "group list, 3, it requires TLS",
+        "group list, 3, the controller requires TLS",
         "group list --tls, 4, needs the role",
-        "security check, 1, it requires TLS"
+        "security check, 1, the controller requires TLS"
     })
     void aClientWithoutCredentialsIsToldThatTheClusterRequiresThem(String words, int exitCode, String cause) {
         MqctlRun run = mqctl(words + " --endpoints ENDPOINT");
         assertEquals(exitCode, run.exitCode(), run.text());
         assertTrue(run.text().contains(REQUIRES) && run.text().contains(cause), run.text());
-        assertFalse(run.text().contains("address right") || run.text().contains("nobody asked"), run.text());
+        assertFalse(
+                run.text().contains("controllers are running")
+                        || run.text().contains("check the address")
+                        || run.text().contains("no client sent"),
+                run.text());
     }
 
     @Test
@@ -181,7 +185,7 @@ class SecuredClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"self-signed, TLS failed", "broker, not a controller's"})
+    @CsvSource({"self-signed, TLS failed", "broker, not a controller certificate"})
     void mqctlSendsNothingToAFalseController(String certificate, String cause) throws Exception {
         CertifiedKey shown = certificate.equals("broker") ? brokersKey() : selfSigned;
         try (ServerSocket port = ToolTls.context(List.of(), Optional.of(shown))
@@ -320,8 +324,8 @@ class SecuredClusterTest {
     @CsvSource({
         "brokerClusterName=C, '', has no brokerName",
         "brokerName=a;USETLS=false, '', sets USETLS",
-        "brokerName=a, --broker FILE, second file of the group DefaultCluster/a",
         "brokerName=a, --operator ../x, is not a valid certificate name",
+        "brokerName=a, --broker FILE, second file for the group DefaultCluster/a",
         "brokerName=a, --days 0, --days must be at least 1"
     })
     void wrongInputWritesNothing(String lines, String more, String error) throws IOException {
@@ -344,8 +348,8 @@ class SecuredClusterTest {
         try (TestDaemons open =
                 new TestDaemons(home, 1, "initAuthenticationUser={\"username\":\"alice\",\"password\":\"of-alice\"}")) {
             String at = " --endpoints 127.0.0.1:" + open.ports.get(0);
-            assertRun(0, "nobody asked", "security check" + at);
-            assertRun(0, "nobody asked", "security check" + at);
+            assertRun(0, "no client sent", "security check" + at);
+            assertRun(0, "no client sent", "security check" + at);
             assertRun(0, "", "status" + at);
             assertRun(1, "node status", "security check" + at);
         }

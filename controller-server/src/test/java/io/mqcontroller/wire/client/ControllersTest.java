@@ -151,7 +151,7 @@ class ControllersTest {
                 CallException.class, () -> controllers(5_000, mute.endpoint()).askLeader(true, QUESTION));
 
         assertEquals(ExitCode.FAILED, e.exitCode());
-        assertTrue(e.getMessage().contains("may have happened or not"), e.getMessage());
+        assertTrue(e.getMessage().contains("the outcome is unknown"), e.getMessage());
         assertEquals(1, mute.asked().size());
     }
 

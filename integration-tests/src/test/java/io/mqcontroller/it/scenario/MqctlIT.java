@@ -103,7 +103,7 @@ class MqctlIT {
             assertSucceeds(mqctl.run("group", "describe", group.name()), "not in the SyncStateSet");
             Result check = mqctl.run("group", "check", group.name());
             assertEquals(1, check.exitCode(), check::toString);
-            assertTrue(check.output().contains("replica 3 was last heard"), check::toString);
+            assertTrue(check.output().contains("replica 3 sent its last heartbeat"), check::toString);
             assertEquals(
                     4, mqctl.run("group", "clean", group.name(), "2", "--yes").exitCode());
             assertSucceeds(mqctl.run("group", "clean", group.name(), "3", "--dry-run"), "possible");
@@ -124,8 +124,8 @@ class MqctlIT {
         GroupView view = group.awaitAlive(4L);
         assertEquals(4, mqctl.run(replace).exitCode(), "it is not in sync");
         group.expect(0, group.client().alter(group.name(), 2, view.masterEpoch(), List.of(2L, 4L), view.setEpoch()));
-        assertSucceeds(mqctl.run(replace), "in whose place there is 4");
-        assertSucceeds(mqctl.run(replace), "was removed before");
+        assertSucceeds(mqctl.run(replace), "replaced by replica 4");
+        assertSucceeds(mqctl.run(replace), "already removed");
     }
 
     @Test
@@ -201,7 +201,7 @@ class MqctlIT {
         await(() -> asksAll.run("health"), 1);
         Result status = asksAll.run("status");
         assertEquals(0, status.exitCode(), status::toString);
-        assertTrue(status.output().contains("no answer"), status::toString);
+        assertTrue(status.output().contains("no response"), status::toString);
 
         controllers.nodes().stream()
                 .filter(ControllerNode::isRunning)
@@ -220,9 +220,9 @@ class MqctlIT {
         assertEquals(4, mqctl.run("store", "verify", "-c", config).exitCode());
         controllers.killAll();
         assertEquals(3, asksAll.run("status").exitCode());
-        assertSucceeds(mqctl.run("store", "verify", "-c", config), "whole");
+        assertSucceeds(mqctl.run("store", "verify", "-c", config), "intact");
         String otherConfig = folder.resolve(leader.id() + ".conf").toString();
-        assertSucceeds(mqctl.run("store", "verify", "-c", config, "--against", otherConfig), "hold the same log");
+        assertSucceeds(mqctl.run("store", "verify", "-c", config, "--against", otherConfig), "have the same Raft log");
         assertSucceeds(mqctl.run("store", "inspect", "-c", config, "-o", "json"), "\"groups\" : 1");
     }
 

@@ -52,7 +52,7 @@ class SnapshotIT {
                 assertSucceeds(mqctl.run("group", "list", "-o", "plain"), "C\t" + group.name() + "\t");
                 GroupView elected = electAgain(controllers, group, epochSeen);
                 assertTrue(elected.masterEpoch() > epochSeen + 900, elected::toString);
-                assertSucceeds(mqctl.run("verify"), "hold the same");
+                assertSucceeds(mqctl.run("verify"), "have the same state");
             }
         }
     }
@@ -71,7 +71,7 @@ class SnapshotIT {
         String config = configOf(controllers.nodes().get(0));
         Result cut = mqctl.run("snapshot", "restore", "cut.snapshot", "-c", config);
         assertEquals(1, cut.exitCode(), cut::toString);
-        assertTrue(cut.errors().contains("cut short"), cut::toString);
+        assertTrue(cut.errors().contains("truncated"), cut::toString);
         Result sameCluster = mqctl.run("snapshot", "restore", "state.snapshot", "-c", config);
         assertEquals(4, sameCluster.exitCode(), sameCluster::toString);
     }

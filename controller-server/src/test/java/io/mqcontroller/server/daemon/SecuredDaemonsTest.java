@@ -133,7 +133,7 @@ class SecuredDaemonsTest {
                 RawClient events = new RawClient(daemons.httpPorts.get(0));
                 RawClient sample = RawClient.greet(daemons.ports.get(0), NodeKind.TOOL)) {
             assertEquals(StatusCode.NO_PERMISSION, sample.prove("rocketmq", "12345678"));
-            assertTrue(daemons.page(0, "/readyz?verbose").contains("everybody knows: rocketmq"));
+            assertTrue(daemons.page(0, "/readyz?verbose").contains("which is public: rocketmq"));
             int http = daemons.httpPorts.get(0);
             String cookie = signIn(http, "bob", "of-bob");
             assertTrue(http(http, "GET /api/v1/state", cookie, "").startsWith("HTTP/1.1 200"));

@@ -187,9 +187,6 @@ public final class SlaveLogPreparation {
             } else {
                 saveAndTruncate(plan.keep());
             }
-            if (plan.keep() == 0) {
-                removeEmptyFile();
-            }
         }
         if (!plan.epochs().equals(starts(epochs.getAllEntries()))) {
             epochs.initCacheFromEntries(plan.epochs().stream()
@@ -220,13 +217,6 @@ public final class SlaveLogPreparation {
         }
         StoreTruncation.cut(store, keep);
         savedTail = Optional.empty();
-    }
-
-    /** RocketMQ would append to it, wherever the master's log begins. */
-    private void removeEmptyFile() {
-        while (store.getCommitLog().getMappedFileQueue().getLastMappedFile() != null) {
-            store.getCommitLog().getMappedFileQueue().deleteLastMappedFile();
-        }
     }
 
     private void complain(Throwable cause) {

@@ -34,8 +34,29 @@ public final class StoreTruncation {
                 shorten(store, end);
             }
             LogEraser.eraseBehindLog(store);
+            if (end == 0) {
+                removeEmptyFile(store);
+            }
         } catch (IOException | RocksDBException e) {
             throw new IllegalStateException("the commit log could not be truncated at " + end + ": " + e, e);
+        }
+    }
+
+    /** RocketMQ would append to it, wherever the master's log begins. */
+    private static void removeEmptyFile(DefaultMessageStore store) {
+        MappedFileQueue files = store.getCommitLog().getMappedFileQueue();
+        if (files.getLastMappedFile() == null) {
+            return;
+        }
+        // The dispatcher would take a file that is being deleted for an expired one, and skip all messages of its
+        // successor.
+        DispatcherStop.awaitEnd(store);
+        try {
+            while (files.getLastMappedFile() != null) {
+                files.deleteLastMappedFile();
+            }
+        } finally {
+            DispatcherStop.startAgain(store);
         }
     }
 

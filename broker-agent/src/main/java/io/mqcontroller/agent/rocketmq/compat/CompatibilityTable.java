@@ -73,6 +73,7 @@ public final class CompatibilityTable {
                 "store/queue/RocksDBConsumeQueueStore",
                 "rocksDBStorage",
                 type("store/rocksdb/ConsumeQueueRocksDBStorage")),
+        QUEUE_ENDS_IN_WRITING("store/queue/RocksDBConsumeQueueStore", "tempTopicQueueMaxOffsetMap", "Ljava/util/Map;"),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),

@@ -83,6 +83,11 @@ public record QueueStorage(DefaultMessageStore store) {
         }
     }
 
+    /** Whether a write to RocksDB is under way. The ends of its queues change only after {@link #writtenUntil} has. */
+    public boolean isWriting() {
+        return store.getQueueStore() instanceof RocksDBConsumeQueueStore queues && StoreInternals.isWriting(queues);
+    }
+
     public void sync(List<ConsumeQueueInterface> written) throws IOException {
         if (store.getQueueStore() instanceof RocksDBConsumeQueueStore queues) {
             try {

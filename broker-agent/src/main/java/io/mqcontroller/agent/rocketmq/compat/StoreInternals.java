@@ -144,6 +144,10 @@ public final class StoreInternals {
         return (ConsumeQueueRocksDBStorage) get(Hidden.QUEUE_DATABASE, queues);
     }
 
+    static boolean isWriting(RocksDBConsumeQueueStore queues) {
+        return !((Map<?, ?>) get(Hidden.QUEUE_ENDS_IN_WRITING, queues)).isEmpty();
+    }
+
     /** The offsets that an operator has reset and no consumer has fetched yet, by {@code topic@group} and queue. */
     @SuppressWarnings("unchecked") // The generic type of the field.
     public static Map<String, Map<Integer, Long>> pendingResets(ConsumerOffsetManager offsets) {

@@ -3,9 +3,14 @@ package io.mqcontroller.agent.rocketmq.queues;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 
 /** Names a consume queue. */
 public record QueueId(String topic, int number) {
+    static QueueId of(ConsumeQueueInterface queue) {
+        return new QueueId(queue.getTopic(), queue.getQueueId());
+    }
+
     static QueueId read(DataInput in) throws IOException {
         return new QueueId(in.readUTF(), in.readInt());
     }

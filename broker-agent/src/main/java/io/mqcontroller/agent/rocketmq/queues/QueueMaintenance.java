@@ -92,22 +92,20 @@ final class QueueMaintenance {
             // A plan points into the log as it is now.
             finishRebuild(() -> false);
             QueueStorage storage = new QueueStorage(store);
-            boolean inRocksDb =
-                    storage.isRocksDb() && end < Math.max(storage.writtenUntil(), store.getReputFromOffset());
-            if (inRocksDb && end < store.getReputFromOffset()) {
+            boolean dispatched = end < store.getReputFromOffset();
+            if (dispatched && storage.isRocksDb()) {
                 // An entry that is still on its way would be written after the truncation.
                 dispatcher.whilePaused(queues::finishAppended);
             }
+            boolean shortensQueues = dispatched || (storage.isRocksDb() && end < storage.writtenUntil());
             try {
                 truncation.run();
             } finally {
                 dispatcher.onTruncation(end);
             }
-            if (inRocksDb) {
-                // RocksDB never truncates the first entry of a queue, which would point to the next message of any
-                // topic.
+            if (shortensQueues) {
                 openAll();
-                dispatcher.whilePaused(() -> queues.deleteBeginningFrom(end));
+                dispatcher.whilePaused(() -> queues.deleteEmptied(end));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("its queues cannot be truncated with its commit log: " + e.getMessage(), e);

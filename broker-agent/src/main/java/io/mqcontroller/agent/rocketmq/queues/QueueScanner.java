@@ -43,7 +43,7 @@ final class QueueScanner {
                 Seen last = seen.computeIfAbsent(queue, any -> new Seen());
                 long end = queue.getMaxOffsetInQueue();
                 if (end != last.end) {
-                    changed.accept(idOf(queue));
+                    changed.accept(QueueId.of(queue));
                 }
                 found += last.scan == scans ? 0 : 1;
                 last.end = end;
@@ -62,13 +62,9 @@ final class QueueScanner {
         for (var queues = seen.entrySet().iterator(); queues.hasNext(); ) {
             Map.Entry<ConsumeQueueInterface, Seen> queue = queues.next();
             if (queue.getValue().scan != scans) {
-                changed.accept(idOf(queue.getKey()));
+                changed.accept(QueueId.of(queue.getKey()));
                 queues.remove();
             }
         }
-    }
-
-    private static QueueId idOf(ConsumeQueueInterface queue) {
-        return new QueueId(queue.getTopic(), queue.getQueueId());
     }
 }

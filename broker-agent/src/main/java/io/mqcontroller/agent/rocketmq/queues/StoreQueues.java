@@ -204,18 +204,26 @@ final class StoreQueues {
         storage.delete(id.topic(), id.number());
     }
 
-    /** Deletes the queues whose first unexpired message lies at or behind this position. */
-    void deleteBeginningFrom(long position) throws IOException {
-        List<QueueId> reaching = store.getConsumeQueueTable().values().stream()
+    /** Deletes the queues that have lost all their messages to a truncation at this position, and that RocketMQ leaves unusable. */
+    void deleteEmptied(long position) throws IOException {
+        List<QueueId> emptied = store.getConsumeQueueTable().values().stream()
                 .flatMap(topic -> topic.values().stream())
-                .filter(queue -> queue.getMaxPhysicOffset() >= position)
-                .map(queue -> new QueueId(queue.getTopic(), queue.getQueueId()))
+                .filter(queue -> isEmptied(queue, position))
+                .map(QueueId::of)
                 .toList();
-        for (QueueId id : reaching) {
-            if (state(id).firstPosition() >= position) {
-                delete(id);
-            }
+        for (QueueId id : emptied) {
+            delete(id);
         }
+    }
+
+    private boolean isEmptied(ConsumeQueueInterface queue, long position) {
+        if (storage.isRocksDb()) {
+            // The first entry is never truncated, and would point to the next message of any topic.
+            return queue.getMaxPhysicOffset() >= position
+                    && state(QueueId.of(queue)).firstPosition() >= position;
+        }
+        // Older releases keep the minimum offset, and consumers would skip the next messages up to it.
+        return end(queue) == 0 && queue.getMinOffsetInQueue() > 0;
     }
 
     void append(QueueId id, QueueEntry entry, long storedAtWallMs) throws IOException {
@@ -269,6 +277,9 @@ final class StoreQueues {
     void awaitReadable(long position) throws IOException {
         if (storage.isRocksDb()) {
             await(() -> storage.writtenUntil() >= position);
+            long written = storage.writtenUntil();
+            // Under load some write is always under way, but the next one proves that this one is over.
+            await(() -> !storage.isWriting() || storage.writtenUntil() != written);
         }
     }
 
@@ -287,7 +298,7 @@ final class StoreQueues {
             delete(MARKER);
             append(MARKER, new QueueEntry(0, (short) 1, Math.max(0, store.getReputFromOffset() - 1), 1, 0), 0);
             storage.submitBuffered();
-            await(() -> end(find(MARKER)) > 0);
+            await(() -> end(find(MARKER)) > 0 && !storage.isWriting());
             delete(MARKER);
         }
     }

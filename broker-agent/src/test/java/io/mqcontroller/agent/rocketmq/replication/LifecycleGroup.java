@@ -139,7 +139,8 @@ final class LifecycleGroup implements AutoCloseable {
         return clone;
     }
 
-    void create(String topic, Kind wanted) {
+    /** Returns the kind that the topic gets. */
+    Kind create(String topic, Kind wanted) {
         // RocketMQ's own topics never had attributes, which a slave could still have from the last life of this name.
         boolean impossible = (withRocksDb && !worksWithRocksDb(wanted))
                 || (wanted == Kind.UNLISTED && hadAttributes.contains(topic));
@@ -153,6 +154,7 @@ final class LifecycleGroup implements AutoCloseable {
         if (kind == Kind.COMPACTED) {
             queuesOf(topic).forEach(model::keepByKey);
         }
+        return kind;
     }
 
     static boolean worksWithRocksDb(Kind kind) {
@@ -475,7 +477,8 @@ final class LifecycleGroup implements AutoCloseable {
         await(
                 () -> replica + " has dispatched its log",
                 () -> store.getReputFromOffset() == store.getMaxPhyOffset()
-                        && (!storage.isRocksDb() || storage.writtenUntil() >= store.getMaxPhyOffset()));
+                        && (!storage.isRocksDb() || storage.writtenUntil() >= store.getMaxPhyOffset())
+                        && !storage.isWriting());
     }
 
     /** Awaitility would cost more than the stores do. */

@@ -132,8 +132,7 @@ final class LifecycleRun {
     }
 
     private void create(String topic, Kind kind) {
-        history.add("create " + topic + " " + kind);
-        group.create(topic, kind);
+        history.add("create " + topic + " " + group.create(topic, kind));
     }
 
     private void send(QueueId queue, int messages) {

@@ -184,6 +184,19 @@ class ReplicatedQueuesTest {
     }
 
     @Test
+    void aQueueThatATruncationEmptiesForgetsItsMinimumOffset() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.SIMPLE, FIRST, 7);
+        group.expire(List.of(group.master()));
+        DefaultMessageStore store = group.master().store();
+        assertEquals(7, store.getMinOffsetInQueue("t", 0));
+
+        StoreTruncation.cut(store, 0);
+
+        assertEquals(0, store.findConsumeQueue("t", 0).getMinOffsetInQueue());
+    }
+
+    @Test
     void aCorruptQueueOfTheMasterNeitherReachesNorBlocksASlave() throws Exception {
         begin(Set.of());
         createAndSend(Kind.SIMPLE, FIRST, 3);

@@ -26,6 +26,9 @@ final class Incident {
     private final Simulation simulation;
     private final Chance chance;
 
+    /** A copy has restarted before its disk accepted the rejection, so a new leader may take it for a move. */
+    private boolean rejectionForgotten;
+
     Incident(Simulation simulation, Chance chance) {
         this.simulation = simulation;
         this.chance = chance;
@@ -59,13 +62,15 @@ final class Incident {
         if (!looksLikeAMove && chance.permille(500)) {
             at(12_000, () -> {
                 leader().ifPresent(SimProcess::crash);
+                rejectionForgotten = !copy.identity().orElseThrow().rejected();
                 copy.crash();
                 copy.start();
             });
         }
         at(21_000, () -> leader().ifPresent(leader -> leader.designate(original.group(), original.brokerId())));
         at(END_MS, () -> {
-            SimBroker loser = looksLikeAMove ? original : copy;
+            boolean moved = looksLikeAMove || rejectionForgotten && (copy.isSlave() || copy.isMaster());
+            SimBroker loser = moved ? original : copy;
             require(
                     loser.status().orElseThrow().state() == AgentState.REJECTED
                             && !loser.isSlave()

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.function.Consumer;
 
@@ -76,12 +78,16 @@ final class Lifecycle {
         broker.start();
     }
 
+    /** A former member is still electable, so it counts as in sync. */
     private boolean isOutOfSync(SimBroker broker) {
+        BrokerId id = new BrokerId(broker.brokerId());
         return simulation.controllers().stream()
                 .allMatch(controller -> controller.isRunning()
                         && controller
                                 .group(broker.group())
-                                .filter(group -> !group.syncStateSet().contains(new BrokerId(broker.brokerId())))
+                                .filter(group -> !new Candidates(group, LivenessView.EMPTY)
+                                        .members()
+                                        .contains(id))
                                 .isPresent());
     }
 }

@@ -351,8 +351,8 @@ final class LifecycleGroup implements AutoCloseable {
         Set<Long> members = new HashSet<>(Set.of(master.id()));
         for (StoreReplica slave : slaves) {
             awaitLog(slave);
-            // Compacted topics are compared only when the slave has all topics.
-            slave.host().topics.putAll(master.host().topics);
+            // A slave compares the compacted topics that its metadata names.
+            slave.host().copyOf(master.host());
             await(
                     () -> unfit(slave),
                     () -> problem(slave).isEmpty() && !master.queues().isComparing(slave.id()));

@@ -285,10 +285,20 @@ final class LifecycleGroup implements AutoCloseable {
                 return store.getMinPhyOffset() == lastFile;
             });
             if (!storages.get(replica).rocksDb()) {
-                store.getConsumeQueueTable().values().forEach(topic -> topic.values()
-                        .forEach(queue -> queue.deleteExpiredFile(lastFile)));
+                expireQueues(store, lastFile);
             }
             model.expireUntil(lastFile);
+        }
+    }
+
+    /** As RocketMQ's cleaner, which only logs that it failed on a queue that was being deleted. */
+    private static void expireQueues(DefaultMessageStore store, long logBegin) {
+        try {
+            store.getConsumeQueueTable().values().forEach(topic -> topic.values()
+                    .forEach(queue -> queue.deleteExpiredFile(logBegin)));
+        } catch (RuntimeException e) {
+            System.out.println(
+                    "the queues of " + store.getMessageStoreConfig().getStorePathRootDir() + " were not cleaned: " + e);
         }
     }
 

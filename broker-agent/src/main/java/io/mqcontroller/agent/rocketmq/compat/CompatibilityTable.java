@@ -48,6 +48,7 @@ public final class CompatibilityTable {
     private static final String COMPACTION_LOGS = "store/kv/CompactionStore";
     private static final String COMPACTION_LOG = "store/kv/CompactionLog";
     private static final String TIMER = "store/timer/TimerMessageStore";
+    private static final String QUEUE_OFFSET_TABLE = "store/queue/RocksDBConsumeQueueOffsetTable";
     private static final String BROKER = "broker/BrokerController";
     private static final String POP_BUFFER = "broker/processor/PopBufferMergeService";
     private static final String OFFSETS = "broker/offset/ConsumerOffsetManager";
@@ -74,6 +75,16 @@ public final class CompatibilityTable {
                 "rocksDBStorage",
                 type("store/rocksdb/ConsumeQueueRocksDBStorage")),
         QUEUE_ENDS_IN_WRITING("store/queue/RocksDBConsumeQueueStore", "tempTopicQueueMaxOffsetMap", "Ljava/util/Map;"),
+        QUEUE_OFFSETS(
+                "store/queue/RocksDBConsumeQueueStore",
+                "rocksDBConsumeQueueOffsetTable",
+                type(QUEUE_OFFSET_TABLE),
+                Trait.QUEUE_ENDS_IN_CONCURRENT_MAP),
+        QUEUE_ENDS(
+                QUEUE_OFFSET_TABLE,
+                "topicQueueMaxCqOffset",
+                "Ljava/util/concurrent/ConcurrentMap;",
+                Trait.QUEUE_ENDS_IN_CONCURRENT_MAP),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),

@@ -27,6 +27,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),
         QUEUES_WRITTEN_TWICE(Span.FROM, 5, 3, 2),
+        QUEUE_ENDS_IN_CONCURRENT_MAP(Span.FROM, 5, 3, 3),
         TIMERS_AND_TRANSACTIONS_IN_ROCKSDB(Span.FROM, 5, 4, 0);
 
         private enum Span {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
+import io.mqcontroller.agent.rocketmq.compat.DeletedQueueEnds;
 import io.mqcontroller.agent.rocketmq.compat.QueueWriteAhead;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
@@ -15,6 +16,7 @@ public final class StoreSetup {
     public static void apply(DefaultMessageStore store, ConfirmedHaService replication, QueueHost host) {
         StoreInternals.replaceReplication(store, replication);
         QueueWriteAhead.addTo(store);
+        DeletedQueueEnds.addTo(store);
         CompactedTopics.addTo(store, host);
         // Each goes to the front of the list, so the skipped message reaches the other two in the order of the log.
         ReplicatedQueues.addTo(store, host);

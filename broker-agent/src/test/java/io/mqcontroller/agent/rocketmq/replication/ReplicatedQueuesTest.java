@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -194,6 +198,29 @@ class ReplicatedQueuesTest {
         StoreTruncation.cut(store, 0);
 
         assertEquals(0, store.findConsumeQueue("t", 0).getMinOffsetInQueue());
+    }
+
+    @Test
+    void aReadDuringItsDeletionDoesNotRestoreAQueueInRocksDb() throws Exception {
+        group = new LifecycleGroup(folder, true, Set.of());
+        assumeTrue(RocketMqRelease.running().has(Trait.QUEUE_ENDS_IN_CONCURRENT_MAP));
+        group.begin(group.newReplica(new Storage(true, 16)));
+        DefaultMessageStore store = group.master().store();
+        for (int i = 0; i < 100; i++) {
+            createAndSend(Kind.SIMPLE, FIRST, 1);
+            group.check();
+            ConsumeQueueInterface queue = store.findConsumeQueue("t", 0);
+
+            CompletableFuture<Void> deletion = CompletableFuture.runAsync(() -> group.delete("t"));
+            while (!deletion.isDone()) {
+                queue.getMaxOffsetInQueue();
+                // A thread that wakes up interrupts the deletion, also on one core.
+                LockSupport.parkNanos(1);
+            }
+            deletion.join();
+
+            assertEquals(0, store.getMaxOffsetInQueue("t", 0));
+        }
     }
 
     @Test

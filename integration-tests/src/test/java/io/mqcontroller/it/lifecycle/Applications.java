@@ -1,5 +1,7 @@
 package io.mqcontroller.it.lifecycle;
 
+import static io.mqcontroller.it.lifecycle.OperatedGroup.WITHIN_SECONDS;
+
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.QueueClient;
 import io.mqcontroller.it.cluster.TestCluster;
@@ -26,7 +28,6 @@ final class Applications {
     static final int BODY_BYTES = 100;
     private static final int SENDS_PER_STEP = 3;
     private static final int BATCH_SIZE = 3;
-    private static final long WITHIN_SECONDS = 20;
 
     private final TestCluster cluster;
     private final Map<String, QueueHistory> histories = new TreeMap<>();

@@ -32,7 +32,7 @@ public final class Rehearsal implements Runnable {
             while (!isAnswered(awaitMaster())) {
                 Thread.sleep(TRY_AGAIN_MS);
             }
-            log.accept("the controllers answer, and will be told if the broker ends");
+            log.accept("the controllers respond, and will be told if the broker ends");
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

@@ -66,7 +66,7 @@ final class HandOver implements AgentTask {
             return;
         }
         phase = Phase.PAUSING;
-        shared.actions.note(Kind.STATE, "hands over to replica " + order.to() + ": writes pause");
+        shared.actions.note(Kind.STATE, "switches over to replica " + order.to() + ": writes pause");
         shared.actions.add(new AgentAction.PauseWrites(order.number()));
     }
 
@@ -144,7 +144,7 @@ final class HandOver implements AgentTask {
         shared.resignedEpoch = epoch;
         shared.handOver = new HandOverReport(order.number(), order.to(), "");
         shared.heirEpoch = epoch;
-        roles.leaveRole("hands over to replica " + order.to() + ", which has everything");
+        roles.leaveRole("switches over to replica " + order.to() + ", which has everything");
         shared.actions.add(new AgentAction.ResumeWrites());
         heartbeats.soon();
     }
@@ -184,7 +184,7 @@ final class HandOver implements AgentTask {
 
     private void report(String why) {
         shared.handOver = new HandOverReport(order.number(), 0, why);
-        shared.actions.note(Kind.STATE, "does not hand over to replica " + order.to() + ": " + why);
+        shared.actions.note(Kind.STATE, "does not switch over to replica " + order.to() + ": " + why);
         heartbeats.soon();
     }
 }

@@ -27,7 +27,7 @@ final class LeaderLatency {
             reportDueMs = shared.nowMs + REPORT_EVERY_MS;
             shared.actions.note(
                     AgentAction.Note.Kind.PROBLEM,
-                    "the leader of the controllers answered after " + roundTripMs
+                    "the leader of the controllers responded after " + roundTripMs
                             + " ms; a lease counts from the request, so if"
                             + " this latency is normal, raise masterLeaseMillis to three times as much on controllers and brokers");
         }

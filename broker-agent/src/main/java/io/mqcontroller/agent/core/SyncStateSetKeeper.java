@@ -292,7 +292,7 @@ final class SyncStateSetKeeper implements AgentTask {
         dueMs = soon ? SharedState.NEVER : shared.nowMs + RETRY_MS;
         joinDueMs = later ? shared.nowMs + shared.settings.checkSyncStateSetPeriodMs() : dueMs;
         if (!soon) {
-            shared.actions.note(Kind.SYNC_STATE_SET, refused.set + " is refused: " + answer.message());
+            shared.actions.note(Kind.SYNC_STATE_SET, refused.set + " is rejected: " + answer.message());
         }
         tellIfChanged();
     }

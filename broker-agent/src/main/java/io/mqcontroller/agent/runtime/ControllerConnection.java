@@ -131,7 +131,7 @@ public final class ControllerConnection implements AutoCloseable {
         Frames.readPreface(in);
         ServerFrame answer = ServerFrame.parseFrom(Frames.read(in));
         if (!answer.hasHello() || answer.getStatus().getCode() != StatusCode.OK) {
-            throw new IOException("refused the hello: " + answer.getStatus().getCode() + " "
+            throw new IOException("rejected the hello: " + answer.getStatus().getCode() + " "
                     + answer.getStatus().getMessage());
         }
         prove(answer.getHello(), out);

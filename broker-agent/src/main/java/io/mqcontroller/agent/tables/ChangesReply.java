@@ -48,7 +48,7 @@ public record ChangesReply(OffsetChanges.Page offsets, String topics, String gro
                     reply.getGroups(),
                     reply.getHandOver());
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("not an answer about changes of tables", e);
+            throw new IllegalArgumentException("not a response with metadata changes", e);
         }
     }
 

@@ -31,7 +31,7 @@ public record ChangesRequest(
                     request.getHandOver(),
                     request.getWaitMs());
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("not a question for changes of tables", e);
+            throw new IllegalArgumentException("not a request for metadata changes", e);
         }
     }
 }

@@ -23,7 +23,7 @@ class RehearsalTest {
 
             new Rehearsal(() -> will, login -> ControllerAccess.PLAIN, said::add).run();
 
-            assertEquals(List.of("the controllers answer, and will be told if the broker ends"), said);
+            assertEquals(List.of("the controllers respond, and will be told if the broker ends"), said);
             assertFalse(controller.requests(KindCase.GROUP).isEmpty());
             assertEquals(List.of(), controller.requests(KindCase.BROKER_ENDED));
         }

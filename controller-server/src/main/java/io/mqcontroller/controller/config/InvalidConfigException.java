@@ -9,7 +9,7 @@ public class InvalidConfigException extends Exception {
     private final transient List<String> mistakes;
 
     public InvalidConfigException(List<String> mistakes) {
-        super(mistakes.size() + (mistakes.size() == 1 ? " mistake" : " mistakes") + " in the configuration:\n  "
+        super(mistakes.size() + (mistakes.size() == 1 ? " error" : " errors") + " in the configuration:\n  "
                 + String.join("\n  ", mistakes));
         this.mistakes = List.copyOf(mistakes);
     }

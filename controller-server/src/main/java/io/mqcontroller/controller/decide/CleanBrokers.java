@@ -55,7 +55,7 @@ public final class CleanBrokers {
         }
         if (live.isMasterAlive(group) && ids.contains(group.master().get())) {
             return refused("replica " + group.master().get() + " is the live master of " + group.key()
-                    + "; hand over first with electMaster");
+                    + "; switch over first with electMaster");
         }
         SortedSet<BrokerId> living = living(ids, live);
         if (!cleanLiving && !living.isEmpty()) {

@@ -32,7 +32,7 @@ public final class AccessMetrics implements AccessObserver {
     private static Counter counter(Metrics metrics, Right right, String result) {
         return metrics.counter(
                 "requests.unauthorized",
-                "Requests without the required permission, by permission and by whether they were refused or served.",
+                "Requests without the required permission, by permission and by whether they were rejected or served.",
                 "right",
                 right.name().toLowerCase(Locale.ROOT),
                 "result",

@@ -76,7 +76,7 @@ class CleanBrokersTest {
                     h.clean("g", true, ids.stream().mapToLong(Long::longValue).toArray());
             assertEquals(Refusal.CLEAN_REFUSED, refused.refusal());
         }
-        assertTrue(h.clean("g", true, 1).message().contains("hand over first with electMaster"));
+        assertTrue(h.clean("g", true, 1).message().contains("switch over first with electMaster"));
     }
 
     @Test

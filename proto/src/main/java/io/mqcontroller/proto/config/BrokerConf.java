@@ -154,7 +154,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
                         .sorted()
                         .map(key -> keys.contains(key) ? key : Secrets.shownKey(key, differing.getProperty(key)))
                         .collect(Collectors.joining(", "))
-                + ": to it quotes, ~, remarks behind a value, letter case and byte-order marks matter"
+                + ": to it quotes, ~, comments after a value, letter case and byte-order marks matter"
                 + (usedSo ? ". This store has been used so, and it is read so here too" : ""));
         return usedSo ? literal : meant;
     }
@@ -238,7 +238,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
             return Optional.empty();
         }
         conf.setProperty(EPOCH_FILE, file.resolve("epochFileCheckpoint").toString());
-        return Optional.of(EPOCH_FILE + "=" + given + " is a folder: the epochs are in its file epochFileCheckpoint");
+        return Optional.of(EPOCH_FILE + "=" + given + " is a directory: the epochs are in its file epochFileCheckpoint");
     }
 
     /** RocketMQ passes over what it does not know, without a word. */

@@ -90,7 +90,7 @@ final class FileText {
         }
         if (openedAt > 0) {
             throw new IllegalArgumentException(
-                    "line " + openedAt + " begins a remark by <!-- that does not end; close it with -->");
+                    "line " + openedAt + " begins a comment with <!-- that does not end; close it with -->");
         }
         return lines;
     }

@@ -48,7 +48,7 @@ class ConfigFileTest {
 
         IllegalArgumentException refusal =
                 assertThrows(IllegalArgumentException.class, () -> read("a=1\n<!-- never closed\nb=2\n"));
-        assertTrue(refusal.getMessage().startsWith("line 2 begins a remark"), refusal.getMessage());
+        assertTrue(refusal.getMessage().startsWith("line 2 begins a comment"), refusal.getMessage());
     }
 
     @Test

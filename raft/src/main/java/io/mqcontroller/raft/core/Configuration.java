@@ -52,7 +52,7 @@ public record Configuration(
             throw new IllegalArgumentException("the members are " + members.keySet() + ", those with a part " + all);
         }
         if (!Collections.disjoint(all, removed)) {
-            throw new IllegalArgumentException("somebody was removed and is a member: " + removed + " and " + all);
+            throw new IllegalArgumentException("a removed node is still a member: " + removed + " and " + all);
         }
         if (voters.isEmpty() && !members.isEmpty()) {
             throw new IllegalArgumentException("members without a voter: " + members.keySet());

@@ -151,7 +151,7 @@ final class Election {
 
     private String causeOfTimeout() {
         if (member.role instanceof Role.Follower follower && follower.leaderGone) {
-            return "nobody listens at the address of leader " + follower.leader.orElseThrow();
+            return "nothing listens at the address of leader " + follower.leader.orElseThrow();
         } else if (member.role instanceof Role.Follower follower && follower.leader.isPresent()) {
             return "no word from leader " + follower.leader.get() + " for " + (member.nowMs - follower.heardMs) + " ms";
         }

@@ -10,7 +10,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
     public NodeId {
         Objects.requireNonNull(value, "value");
         if (value.isBlank()) {
-            throw new IllegalArgumentException("a node id is not blank");
+            throw new IllegalArgumentException("a node id must not be blank");
         }
     }
 

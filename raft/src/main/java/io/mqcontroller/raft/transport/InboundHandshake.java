@@ -150,7 +150,7 @@ final class InboundHandshake {
         } else {
             onAuthentication(
                     false,
-                    "uses the handshake of an older version, but no older member answers at the address of that id");
+                    "uses the handshake of an older version, but no older member responds at the address of that id");
         }
     }
 

@@ -157,7 +157,7 @@ final class OutboundPeerHandler extends ChannelDuplexHandler {
             link.onReady(ctx.channel(), new HashSet<>(reply.getCapabilitiesList()), !reply.getReplacesLost());
         } else {
             link.onRefused(ctx.channel(), reply.getRefusalKind());
-            end(ctx, "refused by the peer: " + RefusalLog.said(reply.getRefusal()));
+            end(ctx, "rejected by the peer: " + RefusalLog.said(reply.getRefusal()));
         }
     }
 

@@ -217,7 +217,7 @@ class NettyTransportTest {
         End n1 = new End("right", N1, N0, freePort());
         End n0 = new End("wrong", N0, N1, n1.listen(0).port());
         String reason = "n0 is a member of cluster wrong, and this is n1 of cluster right";
-        sendUntilLogged(n0, "peer=n1", "cause=\"refused by the peer: " + reason + "\"");
+        sendUntilLogged(n0, "peer=n1", "cause=\"rejected by the peer: " + reason + "\"");
         await().atMost(PATIENCE).until(() -> logged("event=peer_refused", "reason=\"" + reason + "\"") == 1);
         assertTrue(n1.received.isEmpty());
     }
@@ -258,7 +258,7 @@ class NettyTransportTest {
         });
         n1.received.clear();
         n0.transport.send(N1, GREETING);
-        sendUntilLogged(n0, "refused by the peer: n0 was removed from cluster c; to come back it needs a new id");
+        sendUntilLogged(n0, "rejected by the peer: n0 was removed from cluster c; to come back it needs a new id");
         assertTrue(n1.received.isEmpty());
     }
 

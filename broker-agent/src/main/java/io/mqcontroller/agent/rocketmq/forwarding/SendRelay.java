@@ -186,7 +186,7 @@ public final class SendRelay {
             again(one);
         } else {
             underWay.decrementAndGet();
-            answer(one, WriteAnswers.unknown(one.request, "the new master did not answer: " + failure));
+            answer(one, WriteAnswers.unknown(one.request, "the new master did not respond: " + failure));
         }
     }
 

@@ -153,7 +153,7 @@ class AgentHaClient extends WakeableHaClient {
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connectedNanos);
         if (waitedMs > store.getMessageStoreConfig().getHaHousekeepingInterval()) {
             throw new IllegalStateException(
-                    getHaMasterAddress() + " has not answered the handshake for " + waitedMs + " ms; reconnecting");
+                    getHaMasterAddress() + " has not responded to the handshake for " + waitedMs + " ms; reconnecting");
         }
     }
 

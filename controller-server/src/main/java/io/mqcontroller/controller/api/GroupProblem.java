@@ -84,7 +84,7 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
         REPLICA_DEAD(Effect.NOT_WHOLE),
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
         REPLICA_NOT_IN_SYNC(Effect.NOT_WHOLE),
-        /** A slave in the SyncStateSet reports that it is unfit, and others could take over. */
+        /** A slave in the SyncStateSet is unfit or lacks unconsumed messages, and others could take over. */
         REPLICA_UNFIT(Effect.NOT_WHOLE);
 
         private final Effect effect;

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.decide;
 
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.Promotion;
@@ -104,10 +105,9 @@ public final class Candidates {
      * Consumers would skip them while that replica is master.
      */
     public boolean lacksBacklog(BrokerId id) {
-        long begin = live.of(id).candidacy().minOffset();
+        Candidacy log = live.of(id).candidacy();
         return members.stream()
-                .mapToLong(member -> live.of(member).candidacy().backlogOffset())
-                .anyMatch(backlog -> backlog >= 0 && backlog < begin);
+                .anyMatch(member -> log.lacksBacklogOf(live.of(member).candidacy()));
     }
 
     Standing standing(BrokerId id) {

@@ -260,6 +260,21 @@ public final class ReplicaLiveness {
         return life == null ? Fitness.FIT : life.fitness;
     }
 
+    /** Whether the replica reports itself fit, and has the unconsumed messages of all members of the SyncStateSet. */
+    public boolean canTakeOver(BrokerGroup group, BrokerId id) {
+        ReplicaLife life = find(group.key(), id);
+        if (life == null) {
+            return true;
+        }
+        for (BrokerId member : group.syncStateSet().members()) {
+            ReplicaLife other = find(group.key(), member);
+            if (other != null && life.candidacy.lacksBacklogOf(other.candidacy)) {
+                return false;
+            }
+        }
+        return life.fitness == Fitness.FIT;
+    }
+
     /** Time since the newest heartbeat that any controller heard, or -1 without one. */
     public long silentMsOf(GroupKey group, BrokerId id, long nowMs) {
         ReplicaLife life = find(group, id);

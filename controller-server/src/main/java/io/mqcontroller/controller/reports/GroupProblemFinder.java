@@ -235,7 +235,7 @@ public final class GroupProblemFinder {
     }
 
     private boolean isFit(BrokerGroup group, BrokerId id) {
-        return !leading.getAsBoolean() || liveness.fitnessOf(group.key(), id) == Fitness.FIT;
+        return !leading.getAsBoolean() || liveness.canTakeOver(group, id);
     }
 
     private boolean isLearner(BrokerGroup group, BrokerId id) {

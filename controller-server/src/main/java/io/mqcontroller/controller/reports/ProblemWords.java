@@ -118,7 +118,14 @@ final class ProblemWords {
             case UNFIT -> "alive, but unfit";
             case RESIGNED -> "alive, but has resigned";
             case LEARNER -> "a learner";
-            case FIT -> group.syncStateSet().contains(id) ? "alive" : "alive, but not in sync";
+            case FIT -> {
+                if (!group.syncStateSet().contains(id)) {
+                    yield "alive, but not in sync";
+                }
+                yield new Candidates(group, problem.live()).lacksBacklog(id)
+                        ? "alive, but lacks unconsumed messages"
+                        : "alive";
+            }
         };
     }
 

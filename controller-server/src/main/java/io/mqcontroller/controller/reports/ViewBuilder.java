@@ -90,7 +90,7 @@ public final class ViewBuilder {
             agents += replica.agent() ? 1 : 0;
             if (leading && liveness.isAlive(group.key(), id)) {
                 replicasAlive++;
-                aliveAndFit += liveness.fitnessOf(group.key(), id) == Fitness.FIT ? 1 : 0;
+                aliveAndFit += liveness.canTakeOver(group, id) ? 1 : 0;
                 longestSilenceMs = Math.max(longestSilenceMs, liveness.silentMsOf(group.key(), id, nowMs));
             }
             if (leading && group.everElected() && !group.isMaster(id)) {

@@ -12,4 +12,9 @@ package io.mqcontroller.controller.state;
 public record Candidacy(long minOffset, long durableOffset, long backlogOffset, boolean tailKept, boolean awaitsLease) {
     /** Of an unmodified broker, or of an agent that does not report this. */
     public static final Candidacy UNKNOWN = new Candidacy(-1, -1, -1, false, false);
+
+    /** Whether this log begins after a message of the other that is neither consumed nor expired. */
+    public boolean lacksBacklogOf(Candidacy other) {
+        return other.backlogOffset >= 0 && other.backlogOffset < minOffset;
+    }
 }

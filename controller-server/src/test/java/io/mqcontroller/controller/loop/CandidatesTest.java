@@ -10,7 +10,10 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupDetails;
+import io.mqcontroller.controller.api.GroupProblem;
+import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
@@ -341,6 +344,24 @@ class CandidatesTest {
                 .hindrance()
                 .startsWith("LACKS_BACKLOG: "));
         assertTrue(switchOver(two, true).isWaiting());
+    }
+
+    @Test
+    void aGroupIsNotOkWhileASlaveLacksUnconsumedMessages() {
+        group(2);
+        two.candidacy = new Candidacy(500, FLUSHED, 500, false, true);
+        agents.pass(2_000);
+        GroupProblems problems = h.core.view().problems();
+        assertEquals(
+                List.of(GroupProblem.Reason.NO_OTHER_IN_SYNC),
+                problems.list().stream().map(GroupProblem::reason).toList());
+        assertEquals(
+                List.of(new ReplicaProblem(CoreHarness.key("g"), two.id(), ReplicaProblem.Kind.UNFIT)),
+                problems.replicas());
+
+        one.candidacy = new Candidacy(0, FLUSHED, 500, false, true);
+        agents.pass(2_000);
+        assertEquals(List.of(), h.core.view().problems().list());
     }
 
     @Test

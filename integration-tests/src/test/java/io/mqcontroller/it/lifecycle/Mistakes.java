@@ -46,7 +46,7 @@ final class Mistakes {
         applications.fillFile();
         broker.configure("syncFromLastFile", "true");
         group.start(broker);
-        boolean ok = check.awaitOkOrCause(broker, Pattern.compile("unconsumed|syncFromLastFile"));
+        boolean ok = check.awaitOkOrCause(broker, Pattern.compile("\"lacksBacklog\" : true"));
         broker.configure("syncFromLastFile", "false");
         if (!ok) {
             rebuild(broker);

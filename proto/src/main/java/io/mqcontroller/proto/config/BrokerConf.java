@@ -238,7 +238,8 @@ public record BrokerConf(Properties properties, List<String> notices) {
             return Optional.empty();
         }
         conf.setProperty(EPOCH_FILE, file.resolve("epochFileCheckpoint").toString());
-        return Optional.of(EPOCH_FILE + "=" + given + " is a directory: the epochs are in its file epochFileCheckpoint");
+        return Optional.of(
+                EPOCH_FILE + "=" + given + " is a directory: the epochs are in its file epochFileCheckpoint");
     }
 
     /** RocketMQ passes over what it does not know, without a word. */

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Runs a task once in a period, or less often if it takes long: large tables must not keep two brokers busy. For one
@@ -11,7 +12,9 @@ final class Throttle {
     private static final int REST = 20;
 
     private final long periodNanos;
-    private long dueNanos = System.nanoTime();
+    private final LongSupplier nanos;
+    private long dueNanos;
+    private long lastRunNanos;
 
     /** A task that may fail; then it is due at once. */
     interface Task {
@@ -19,14 +22,23 @@ final class Throttle {
     }
 
     Throttle(long periodMs) {
+        this(periodMs, System::nanoTime);
+    }
+
+    Throttle(long periodMs, LongSupplier nanos) {
         periodNanos = TimeUnit.MILLISECONDS.toNanos(periodMs);
+        this.nanos = nanos;
+        dueNanos = nanos.getAsLong();
     }
 
     void run(boolean atOnce, Task task) throws Exception {
-        long beganNanos = System.nanoTime();
+        long beganNanos = nanos.getAsLong();
         if (atOnce || beganNanos - dueNanos >= 0) {
             task.run();
-            dueNanos = beganNanos + Math.max(periodNanos, REST * (System.nanoTime() - beganNanos));
+            long runNanos = nanos.getAsLong() - beganNanos;
+            // A single slow run, such as the first in a new JVM, says nothing about the size of the table.
+            dueNanos = beganNanos + Math.max(periodNanos, REST * Math.min(runNanos, lastRunNanos));
+            lastRunNanos = runNanos;
         }
     }
 }

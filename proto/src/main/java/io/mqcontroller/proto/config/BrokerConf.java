@@ -271,7 +271,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
         if (inUse.isEmpty() && !old.equals(byDefault)) {
             // Its files must be as long as those of the other replicas, which have not read the old name either.
             return Optional.of(
-                    "mapedFileSizeCommitLog=" + old + " in " + file + " does not count, as RocketMQ 5 does not read"
+                    "mapedFileSizeCommitLog=" + old + " in " + file + " is ignored, as RocketMQ 5 does not read"
                             + " that name: files of the commit log get " + byDefault + " bytes. For a new group write"
                             + " mappedFileSizeCommitLog, alike for all replicas");
         }

@@ -78,7 +78,7 @@ class MembersWatchTest {
         assertEquals(
                 List.of(
                         "n3 joined as a learner: voters [n0, n1, n2], learners [n3]",
-                        "n3 votes, n2 was removed: voters [n0, n1, n3]"),
+                        "n3 became a voter, n2 was removed: voters [n0, n1, n3]"),
                 whats());
         assertEquals(List.of(7L, 11L), told.stream().map(HistoryEvent::index).toList());
         assertEquals(Kind.MEMBERS_CHANGED, told.get(0).kind());

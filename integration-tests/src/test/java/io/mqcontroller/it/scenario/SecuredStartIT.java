@@ -80,7 +80,7 @@ class SecuredStartIT {
         Path companionLog =
                 folder.resolve("home-broker-" + (brokers.indexOf(master) + 1) + "/logs/rocketmqlogs/companion.log");
         await("the companion has verified the controller", () -> Files.readString(companionLog)
-                .contains("the controllers answer"));
+                .contains("the controllers respond"));
         master.process().kill();
         await("the companion has learnt of the new master", () -> Files.readString(companionLog)
                 .contains("master is " + slave.address()));

@@ -197,6 +197,8 @@ class CompactedTopicsTest extends StoreScenario {
             master.store().getCommitLog().deleteExpiredFile(0, 0, 0, true, 1);
             assertEquals(lastFile, master.ranges().begin());
         });
+        // As a broker's timer does: a connected slave may not have received the filler yet.
+        master.replication().disconnectOvertakenSlaves();
     }
 
     private void awaitDispatch() {

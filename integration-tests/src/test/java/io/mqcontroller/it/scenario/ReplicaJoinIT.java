@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.client.QueueClient;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.operator.OperatorCommand;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,12 +43,7 @@ class ReplicaJoinIT extends ClusterScenario {
 
     @BeforeAll
     void fillMaster() {
-        ClientProcess.createTopic(
-                cluster.folder(),
-                cluster.nameServer().address(),
-                "much",
-                4,
-                List.of(cluster.master().address()));
+        createTopic();
         long startMs = System.currentTimeMillis();
         write(MEBIBYTES);
         Report.line("agents, a master took " + MEBIBYTES + " MiB in " + (System.currentTimeMillis() - startMs) + " ms");
@@ -61,14 +59,25 @@ class ReplicaJoinIT extends ClusterScenario {
     /** Of those that are all alike nobody is preferred; this one is. */
     @Test
     @Order(2)
-    void emptySlaveThatAsksForTheLastFileOnlyCopiesNoMoreAndTakesOverIfItIsPreferred() {
+    void emptySlaveThatAsksForTheLastFileOnlyCopiesNoMoreAndTakesOverOnlyWithoutABacklog() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         long lastFile = cluster.master().commitLog().end() / COMMIT_LOG_FILE_BYTES * COMMIT_LOG_FILE_BYTES;
         Broker slave = join(Map.of("syncFromLastFile", "true", PRIORITY, "1"), "a slave that wants the last file only");
         assertEquals(lastFile, slave.commitLog().start());
         long id = slave.id().orElseThrow();
+        OperatorCommand mqctl =
+                new OperatorCommand(cluster.folder(), cluster.controllers().addresses());
+        cluster.await(
+                "a switchover to it is rejected",
+                30,
+                () -> mqctl.run("group", "switchover", cluster.groupName(), "--to", Long.toString(id)),
+                result -> result.toString().contains("LACKS_BACKLOG"));
+        assertEquals(before.masterEpoch(), cluster.group().orElseThrow().masterEpoch());
+
+        new QueueClient(cluster.folder(), cluster.master().address()).deleteTopic("much");
         GroupView after = cluster.awaitGroup("the preferred one is master", 60, view -> view.isMaster(id));
         assertEquals(before.masterEpoch() + 1, after.masterEpoch(), "one election");
+        createTopic();
     }
 
     /** The last one, for it leaves no master. */
@@ -99,6 +108,15 @@ class ReplicaJoinIT extends ClusterScenario {
         assertTrue(after.master().isEmpty(), after.toString());
         assertTrue(after.alive().contains(id), after.toString());
         assertFalse(after.inSync().contains(id), after.toString());
+    }
+
+    private void createTopic() {
+        ClientProcess.createTopic(
+                cluster.folder(),
+                cluster.nameServer().address(),
+                "much",
+                4,
+                List.of(cluster.master().address()));
     }
 
     private void write(int mebibytes) {

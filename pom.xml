@@ -60,6 +60,8 @@
     <it.basic>AgentFailoverIT, FailoverIT, StoreReplicationIT, ArchivePagesIT, AgentJarIT, BadInputIT, LauncherIT</it.basic>
     <it.includes>${it.basic}</it.includes>
     <it.excludes>None</it.excludes>
+    <!-- How many integration test classes run at a time. -->
+    <it.forks>2</it.forks>
     <it.networkIncludes>None</it.networkIncludes>
     <test.tags>!extended</test.tags>
     <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
@@ -248,6 +250,7 @@
       <properties>
         <it.includes>*IT</it.includes>
         <it.excludes>${it.basic}</it.excludes>
+        <it.forks>3</it.forks>
         <it.networkIncludes>*IT</it.networkIncludes>
         <test.tags>extended</test.tags>
       </properties>

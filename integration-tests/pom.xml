@@ -24,8 +24,6 @@
     <it.patience>1</it.patience>
     <!-- How long clients whose history is checked go on, at least; each round of faults takes about 15 s. -->
     <it.historySeconds>10</it.historySeconds>
-    <!-- So many classes run at a time. -->
-    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>
@@ -155,7 +153,7 @@
         <configuration>
           <!-- A test named with -Dit.test is in one of the executions only. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <!-- Scenarios mostly wait: two classes at a time take little more than half as long. -->
+          <!-- Scenarios wait for much of their time, so several classes run side by side. -->
           <forkCount>${it.forks}</forkCount>
           <!-- They only start processes and watch them; the optimizing compiler would take the cores from those. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>

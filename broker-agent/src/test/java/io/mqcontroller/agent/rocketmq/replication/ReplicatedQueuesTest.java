@@ -83,7 +83,9 @@ class ReplicatedQueuesTest {
             }
             case NO_DELETION_WAIT -> {
                 group.awaitFit();
-                group.master().host().silent = slave.host().mutants.contains(part);
+                if (slave.host().mutants.contains(part)) {
+                    group.master().fallSilent();
+                }
                 group.delete("t");
                 group.confirmDeletions();
             }

@@ -305,7 +305,10 @@ public final class StoreReplica implements AutoCloseable {
 
     /** Replicates on, but answers no questions. */
     void fallSilent() {
-        host.silent = true;
+        // Waits for a response that is being built, which could still show what the test does next.
+        synchronized (host) {
+            host.silent = true;
+        }
     }
 
     /** Waits for what stores do in the background, longer than a busy machine takes. */

@@ -127,7 +127,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Two executions add to one summary, and would add to that of the last build too. -->
+        <!-- The executions add to one summary, and would add to that of the last build too. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -173,7 +173,16 @@
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
-              <excludedGroups>network</excludedGroups>
+              <excludedGroups>network, exclusive</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Tests that saturate the cores and the disk. A master beside them can miss its heartbeats, and is replaced. -->
+            <id>exclusive</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <groups>exclusive</groups>
+              <forkCount>1</forkCount>
             </configuration>
           </execution>
           <execution>

@@ -96,8 +96,12 @@ final class AgentFailover {
                     + ": nobody acknowledged for "
                     + silenceMs + " ms (elected after " + failover.electedMs() + " ms), back in the SyncStateSet "
                     + failover.backInSetMs() + " ms after healing");
-            List<String> late =
-                    MastersNeverOverlap.violations(sends, failover.oldMaster().address(), newMaster.address());
+            // The new master may also have been master earlier, when the load began.
+            List<Send> sinceFault = sends.stream()
+                    .filter(send -> send.endMs() >= failover.struckAtMs())
+                    .toList();
+            List<String> late = MastersNeverOverlap.violations(
+                    sinceFault, failover.oldMaster().address(), newMaster.address());
             // A thread that is frozen between its last look at the permit and the system call answers when it wakes.
             assertTrue(late.size() <= (fault == Fault.FROZEN ? 1 : 0), late::toString);
             assertEquals(failover.before().masterEpoch() + 1, elected.masterEpoch(), "one election");

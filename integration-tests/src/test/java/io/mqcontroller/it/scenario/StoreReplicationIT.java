@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * does not have. {@code -Dit.upgrades=200} tries more random upgrades, {@code -Dit.failovers=200} more random failovers, and
  * {@code -Dit.lifecycles=2000} more lifecycles. {@code -Dseed=N} replays a seed.
  */
+@Tag("exclusive")
 class StoreReplicationIT {
     private static final int UPGRADES = Integer.getInteger("it.upgrades", 5);
     private static final int FAILOVERS = Integer.getInteger("it.failovers", 2);

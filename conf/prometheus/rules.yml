@@ -149,6 +149,21 @@ groups:
           summary: 'Broker groups without a master: {{ $value }}{{ range $i, $group := query `mqcontroller_group_problem{reason=~"NO_MASTER|ELECTION_WAITS"}` | sortByLabel "broker_name" }}{{ if lt $i 3 }}{{ if eq $i 0 }}, including {{ else }}, {{ end }}{{ $group.Labels.cluster }}/{{ $group.Labels.broker_name }}{{ end }}{{ end }}'
           description: These groups accept no writes. Run mqctl group list --troubled to list them, and mqctl group describe GROUP to see what blocks the election.{{ range query `mqcontroller_group_problem{reason=~"NO_MASTER|ELECTION_WAITS"}` | sortByLabel "broker_name" }} http://{{ .Labels.instance }}/#/group/{{ .Labels.cluster }}/{{ .Labels.broker_name }}{{ end }}
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerGroupWithoutMaster.md'
+      - alert: MessagesLost
+        expr: max by (cluster, broker_name) (mqcontroller_message_losses) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Group {{ $labels.cluster }}/{{ $labels.broker_name }} lacks messages that may have been acknowledged
+          description: Keep the old master's store. Run mqctl group truncated list {{ $labels.cluster }}/{{ $labels.broker_name }} to see the loss, then resend or dismiss it.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/MessagesLost.md'
+      - alert: ElectionsPaused
+        expr: max(mqcontroller_broker_groups_paused) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Broker groups whose automatic elections are paused: {{ $value }}"
+          description: These groups do not fail over. Run mqctl status to see the pause, and mqctl resume to end it.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/ElectionsPaused.md'
       - alert: UncleanElection
         expr: sum(increase(mqcontroller_unclean_elections_total[10m])) > 0
         labels: {severity: critical}

@@ -426,6 +426,48 @@ tests:
       - eval_time: 5m
         alertname: BrokerGroupWithoutMaster
         exp_alerts: []
+  - name: MessagesLost fires once for a group, until the loss is resent or dismissed
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_message_losses{instance="n0", cluster="c", broker_name="g"}', values: '_ 1 1 stale'}
+      - {series: 'mqcontroller_message_losses{instance="n1", cluster="c", broker_name="g"}', values: '_ 1x60 stale'}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: MessagesLost
+        exp_alerts: []
+      - eval_time: 1m
+        alertname: MessagesLost
+        exp_alerts: &lost
+          - exp_labels: {severity: critical, cluster: c, broker_name: g}
+            exp_annotations:
+              summary: "Group c/g lacks messages that may have been acknowledged"
+              description: "Keep the old master's store. Run mqctl group truncated list c/g to see the loss, then resend or dismiss it."
+              runbook_url: "docs/runbooks/MessagesLost.md"
+      - eval_time: 60m
+        alertname: MessagesLost
+        exp_alerts: *lost
+      - eval_time: 62m
+        alertname: MessagesLost
+        exp_alerts: []
+  - name: ElectionsPaused fires after an hour, until the pause ends
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_broker_groups_paused{instance="n0"}', values: '2x70 0x10'}
+    alert_rule_test:
+      - eval_time: 59m
+        alertname: ElectionsPaused
+        exp_alerts: []
+      - eval_time: 61m
+        alertname: ElectionsPaused
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Broker groups whose automatic elections are paused: 2"
+              description: "These groups do not fail over. Run mqctl status to see the pause, and mqctl resume to end it."
+              runbook_url: "docs/runbooks/ElectionsPaused.md"
+      - eval_time: 72m
+        alertname: ElectionsPaused
+        exp_alerts: []
   - name: UncleanElection fires
     interval: 1m
     input_series:

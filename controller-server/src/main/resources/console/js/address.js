@@ -1,8 +1,13 @@
+import { element } from './dom.js';
+
 /** The views that have an address, each with the number of names in it: `#/group/CLUSTER/NAME`. The list of groups is `#/`. */
 const VIEWS = { group: 2, machines: 0, machine: 1, zone: 1 };
 
 /** The address of a view. Names may have any characters. */
 export const addressOf = (view, ...names) => `#/${[view, ...names].map(encodeURIComponent).join('/')}`;
+
+/** A link to the page of a group. */
+export const groupLink = ({ cluster, name }) => element('a', { href: addressOf('group', cluster, name), title: `${cluster} / ${name}` }, name);
 
 /** The view at an address: its name, the names in it, and how the list is searched. Null if there is none. */
 export function viewAt(address) {

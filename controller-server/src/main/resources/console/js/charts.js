@@ -14,7 +14,11 @@ function colour(name) {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }
 
-const clock = (seconds) => new Date(seconds * 1000).toTimeString().slice(0, 5);
+/** The times of an axis, with seconds only while it is too short for whole minutes. */
+function clocks(splits) {
+  const length = splits.every((seconds) => seconds % 60 === 0) ? 5 : 8;
+  return splits.map((seconds) => new Date(seconds * 1000).toTimeString().slice(0, length));
+}
 
 /** The last half hour, of what this controller has seen since it started. */
 export class Charts {
@@ -55,7 +59,7 @@ export class Charts {
       cursor: { show: false },
       legend: { show: false },
       scales: { y: { range: (self, low, high) => [0, Math.max(1, high ?? 1)] } },
-      axes: [{ ...axis, size: 20, space: 60, values: (self, splits) => splits.map(clock) }, { ...axis, size: 46, splits: (self, index, low, high) => [0, high], values: (self, splits) => splits.map((at) => count(Math.round(at))) }],
+      axes: [{ ...axis, size: 20, space: 60, values: (self, splits) => clocks(splits) }, { ...axis, size: 46, splits: (self, index, low, high) => [0, high], values: (self, splits) => splits.map((at) => count(Math.round(at))) }],
       series: [{}, { stroke: colour(spec.tone), width: 1.5, fill: `${colour(spec.tone)}22`, points: { show: false } }],
     };
     return { spec, value, figure, chart: new uPlot(options, [[], []], figure) };

@@ -15,7 +15,8 @@ async function copy(code) {
 
 /** Lines for a shell or a file, with a button that copies them. `name` tells the button from others on the page. */
 export function copyable(lines, name) {
-  const code = element('pre', { tabindex: '0' }, lines);
+  const words = lines.split(/(\s+)/).map((part) => (part.trim() ? element('span', {}, part) : part));
+  const code = element('pre', {}, ...words);
   const button = element('button', { type: 'button', 'data-action': `copy-${name}` }, text('copy.copy'));
   button.addEventListener('click', async () => {
     try {

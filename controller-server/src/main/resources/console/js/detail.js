@@ -1,19 +1,14 @@
 import { get } from './api.js';
-import { byId, element } from './dom.js';
+import { byId, element, facts } from './dom.js';
 import { bytes, count, duration, set } from './format.js';
 import { historyOf } from './history.js';
 import { lagChart } from './lags.js';
 import { said, text } from './language.js';
 import { STATES } from './model.js';
 import { explained } from './problems.js';
+import { Timeline } from './timeline.js';
 
 const REFRESH_MS = 2000;
-
-function facts(...pairs) {
-  return element('dl', {}, ...pairs
-    .filter(([, value]) => value !== '' && value !== null && value !== undefined)
-    .flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, value)]));
-}
 
 /** Why something can't be, as the leader says it, or in the page's language by its code. */
 const reason = (english, known) => (known ? said(`WHY_${known.code}`, english, known) : english);
@@ -37,10 +32,11 @@ function lagOf(replica) {
   ].filter(Boolean).join(', ');
 }
 
-/** One group with all that is known of it; asks again every two seconds while it is open. */
+/** Shows the page of one group in place of the overview, and asks again every two seconds while it is open. */
 export class Detail {
   #model;
-  #panel = byId('detail');
+  #panel = byId('group');
+  #timeline = new Timeline(byId('group-events'), { namesGroups: false });
   #actions;
   #leave;
   #key = null;
@@ -77,7 +73,9 @@ export class Detail {
     this.#past = null;
     this.#note = '';
     this.#said = '';
-    this.#panel.hidden = false;
+    byId('overview').hidden = true;
+    byId('detail').hidden = false;
+    this.#panel.replaceChildren();
     this.show();
     this.#panel.querySelector('button')?.focus();
     this.#ask();
@@ -87,7 +85,8 @@ export class Detail {
     if (this.#key === null) return;
     this.#key = null;
     clearTimeout(this.#timer);
-    this.#panel.hidden = true;
+    byId('detail').hidden = true;
+    byId('overview').hidden = false;
     (this.#before?.isConnected && this.#before !== document.body ? this.#before : byId('grid')).focus();
     this.#before = null;
   }
@@ -111,9 +110,14 @@ export class Detail {
     const group = this.#model.groups.get(this.#key);
     this.#seen ||= group !== undefined;
     const [name, cluster] = this.#key.split('\n');
-    const close = element('button', { type: 'button', 'data-action': 'close', onclick: this.#leave }, text('page.close'));
+    const close = element('button', { type: 'button', 'data-action': 'close', onclick: this.#leave }, `← ${text('page.all-groups')}`);
     const scrolled = this.#panel.scrollTop;
-    const title = element('div', { class: 'title' }, element('h3', { id: 'detail-title' }, name, ' ', element('small', { class: 'soft' }, cluster)), close);
+    const state = STATES[group?.state];
+    const title = element('div', { class: 'title' }, close,
+      element('h2', { id: 'detail-title' }, name, ' ', element('small', { class: 'soft' }, cluster)),
+      state && !this.#more?.problem ? element('span', { class: `state ${state.tone}` }, text(state.label)) : null,
+      ...(group ? this.#actions.forGroup(group, this.#more, (text) => this.#say(text)) : []));
+    this.#timeline.load(this.#past?.events ?? []);
     this.#panel.replaceChildren(title, ...(group ? this.#body(group) : [element('p', {}, this.#seen ? text('detail.removed') : text('detail.absent'))]));
     this.#panel.scrollTop = scrolled;
     if (focused !== undefined) {
@@ -124,36 +128,42 @@ export class Detail {
 
   #body(group) {
     const more = this.#more;
-    const { label, tone } = STATES[group.state];
+    const detailed = (replica) => ({ ...replica, ...more?.replicas.find((known) => known.id === replica.id) });
     return [
-      more?.problem ? explained(more.problem) : null,
-      more?.trouble ? element('p', { class: 'trouble' }, text('detail.nobody', { why: reason(more.trouble, more.troubleReason) })) : null,
-      ...this.#actions.forGroup(group, more, (text) => this.#say(text)),
-      facts(
-        [text('groups.state'), element('span', { class: tone }, text(label))],
-        [text('groups.master'), group.master === null
-          ? text('detail.none')
-          : text('detail.with-epoch', { what: group.master, epoch: group.masterEpoch })],
-        ['SyncStateSet', text('detail.with-epoch', { what: set(group.syncStateSet), epoch: group.syncStateSetEpoch })],
-        [text('detail.lease'), more?.leaseLeftMs > 0 ? text('detail.lease-left', { time: duration(more.leaseLeftMs) }) : '']),
       this.#said ? element('p', { role: 'status' }, this.#said) : null,
       this.#note ? element('p', { class: 'soft' }, this.#note) : null,
-      this.#past ? historyOf(this.#past.events, group) : null,
-      ...group.replicas.map((replica) => this.#replica(group, { ...replica, ...more?.replicas.find((known) => known.id === replica.id) })),
+      more?.problem ? explained(more.problem, reason(more.trouble, more.troubleReason)) : null,
+      element('div', { class: 'cards' }, this.#roles(group)),
+      element('div', { class: 'cards' }, ...group.replicas.map((replica) => this.#replica(group, detailed(replica)))),
     ].filter(Boolean);
+  }
+
+  #roles(group) {
+    const leaseLeftMs = this.#more?.leaseLeftMs;
+    return element('section', {},
+      element('h3', {}, text('detail.roles')),
+      facts(
+        group.master === null
+          ? [text('groups.epoch'), group.masterEpoch]
+          : [text('groups.master'), text('detail.with-epoch', { what: group.master, epoch: group.masterEpoch })],
+        ['SyncStateSet', text('detail.with-epoch', { what: set(group.syncStateSet), epoch: group.syncStateSetEpoch })],
+        [text('detail.lease'), leaseLeftMs > 0 ? text('detail.lease-left', { time: duration(leaseLeftMs) }) : '']),
+      this.#past ? historyOf(this.#past.events, group) : null);
   }
 
   #replica(group, replica) {
     const inSet = group.syncStateSet.includes(replica.id);
     const isMaster = replica.id === group.master;
-    return element('div', { class: 'replica' },
-      element('h4', {}, `${replica.id} · ${replica.address}`,
-        element('span', { class: 'chip' }, isMaster ? text('replica.master') : text('replica.slave')),
-        element('span', { class: inSet ? 'chip in' : 'chip' }, inSet ? text('replica.in-sync') : text('replica.not-in-sync')),
-        replica.alive === false ? element('span', { class: 'chip dead' }, text('replica.not-alive')) : null,
+    return element('section', { class: 'replica' },
+      element('h3', {}, `${replica.id} · ${replica.address}`,
+        replica.alive === false
+          ? element('span', { class: 'chip dead' }, text('replica.not-alive'))
+          : element('span', { class: 'chip' }, isMaster ? text('replica.master') : text('replica.slave')),
+        element('span', { class: inSet ? 'chip in' : 'chip out' }, inSet ? text('replica.in-set') : text('replica.not-in-sync')),
         replica.drained ? element('span', { class: 'chip' }, text('replica.drained')) : null),
       element('div', { class: 'panel' }, ...this.#actions.forReplica(group, replica, this.#more, (text) => this.#say(text))),
       facts(
+        [text('detail.zone'), replica.zone],
         [text('detail.heartbeat'), replica.silentMs >= 0 ? lastHeard(replica) : ''],
         [text('detail.timeout'), replica.timeoutMs ? duration(replica.timeoutMs) : ''],
         [text('detail.log-begin'), replica.minOffset >= 0 ? count(replica.minOffset) : ''],

@@ -16,4 +16,11 @@ export function element(tag, properties = {}, ...children) {
   return made;
 }
 
+/** A list of names and values; a pair without a value is left out. */
+export function facts(...pairs) {
+  return element('dl', {}, ...pairs
+    .filter(([, value]) => value !== '' && value !== null && value !== undefined)
+    .flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, value)]));
+}
+
 export const byId = (id) => document.getElementById(id);

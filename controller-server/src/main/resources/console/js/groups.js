@@ -2,7 +2,7 @@ import { copyable } from './copy.js';
 import { byId, element } from './dom.js';
 import { count, lag, set } from './format.js';
 import { text } from './language.js';
-import { ORDERS, STATES } from './model.js';
+import { mayElect, ORDERS, STATES } from './model.js';
 
 const SPARE_ROWS = 6;
 const FILTERS = [
@@ -12,8 +12,7 @@ const FILTERS = [
 ];
 
 function chip(replica, group) {
-  const classes = ['chip'];
-  if (group.syncStateSet.includes(replica.id)) classes.push('in');
+  const classes = ['chip', group.syncStateSet.includes(replica.id) ? 'in' : 'out'];
   if (replica.id === group.master) classes.push('master');
   if (replica.alive === false) classes.push('dead');
   if (replica.drained) classes.push('drained');
@@ -27,20 +26,33 @@ function chip(replica, group) {
   return element('span', { class: classes.join(' '), title: `${replica.id}, ${replica.address}: ${says}` }, `${replica.id}`);
 }
 
+/** Why a group has no live master, in a few words. Its page has the full reason. */
+function obstacleOf(group) {
+  if (group.state === 'fresh') return text('obstacle.first');
+  if (group.problem?.code === 'ELECTION_WAITS') return text('obstacle.waits');
+  const members = group.replicas.filter((replica) => group.syncStateSet.includes(replica.id));
+  return members.length > 0 && members.every((replica) => replica.alive === false) ? text('obstacle.down') : text('obstacle.ineligible');
+}
+
+function masterCell(group) {
+  if (mayElect(group)) return element('span', { role: 'gridcell', class: STATES[group.state].tone }, obstacleOf(group));
+  const address = group.replicas.find((replica) => replica.id === group.master)?.address ?? '–';
+  return element('span', { role: 'gridcell', title: address, 'data-label': text('groups.master') }, `${group.master} · ${address}`);
+}
+
 function fill(row, group) {
   const { label, tone } = STATES[group.state];
-  const master = group.replicas.find((replica) => replica.id === group.master);
   row.dataset.key = group.key;
   row.dataset.state = group.state;
   row.replaceChildren(
     element('span', { role: 'gridcell', class: `state ${tone}` }, text(label)),
     element('span', { role: 'gridcell', title: `${group.cluster} / ${group.name}` }, group.name, ' ', element('small', { class: 'soft' }, group.cluster)),
-    element('span', { role: 'gridcell' }, master ? `${master.id} · ${master.address}` : '–'),
-    element('span', { role: 'gridcell', class: 'number' }, `${group.masterEpoch}`),
+    masterCell(group),
+    element('span', { role: 'gridcell', class: 'number', 'data-label': text('groups.epoch') }, `${group.masterEpoch}`),
     element('span', { role: 'gridcell', class: 'chips', 'aria-label': `SyncStateSet ${set(group.syncStateSet)}` },
       ...group.replicas.map((replica) => chip(replica, group))),
     element('span', { role: 'gridcell', class: 'number' }, `${group.syncStateSetEpoch}`),
-    element('span', { role: 'gridcell', class: 'number' }, group.furthest ? lag(group.furthest) : ''));
+    element('span', { role: 'gridcell', class: 'number', 'data-label': text('groups.lag') }, group.furthest ? lag(group.furthest) : ''));
 }
 
 /** The list: only the rows that can be seen are elements, so ten thousand groups cost as much as twenty. */

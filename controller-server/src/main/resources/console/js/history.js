@@ -3,6 +3,7 @@ import { set, time } from './format.js';
 import { causeOf, text } from './language.js';
 
 const MAX_PERIODS = 14;
+const ROLES = { master: 'replica.master', in: 'replica.in-set', out: 'replica.not-in-set', dead: 'history.down' };
 
 /** Events that tell who was master, and who was in the SyncStateSet. */
 const TELLING = ['master_changed', 'sync_state_set_changed'];
@@ -16,9 +17,12 @@ function periodsOf(events, group) {
   for (const event of telling) {
     periods.push({ from: event.at, master: event.master, set: event.set, epoch: event.masterEpoch, cause: causeOf(event) });
   }
-  if (periods.length === 0 && group) {
+  if (periods.length === 0) {
     periods.push({ from: null, master: group.master, set: group.syncStateSet, epoch: group.masterEpoch, cause: '' });
   }
+  // Past liveness is not recorded, so the replicas that are down now get a period of their own.
+  const down = group.replicas.filter((replica) => replica.alive === false).map((replica) => replica.id);
+  if (down.length > 0) periods.push({ ...periods.at(-1), from: null, down });
   return periods.filter((period) => period.master !== null || period.set.length > 0 || period.from !== null).slice(-MAX_PERIODS);
 }
 
@@ -29,14 +33,15 @@ function widthOf(period, next) {
 }
 
 function roleIn(period, id) {
-  if (period.master === id) return { tone: 'master', says: text('replica.master') };
-  return period.set.includes(id) ? { tone: 'in', says: text('replica.in-set') } : { tone: 'out', says: text('replica.not-in-set') };
+  if (period.down?.includes(id)) return 'dead';
+  if (period.master === id) return 'master';
+  return period.set.includes(id) ? 'in' : 'out';
 }
 
 /** A band for each replica: when it was master, when in the SyncStateSet, and under which epochs. */
 export function historyOf(events, group) {
   const periods = periodsOf(events, group);
-  const ids = [...new Set([...(group?.replicas.map((replica) => replica.id) ?? []), ...periods.flatMap((period) => [...period.set, period.master])])]
+  const ids = [...new Set([...group.replicas.map((replica) => replica.id), ...periods.flatMap((period) => [...period.set, period.master])])]
     .filter((id) => id !== null).sort((a, b) => a - b);
   // Under the first period of which the time is known.
   const first = periods.findIndex((period) => period.from);
@@ -51,12 +56,15 @@ export function historyOf(events, group) {
     element('tbody', {}, ...ids.map((id) => element('tr', {},
       element('th', { scope: 'row' }, `${id}`),
       ...periods.map((period) => {
-        const { tone, says } = roleIn(period, id);
+        const role = roleIn(period, id);
+        const says = text(ROLES[role]);
         const epoch = period.epoch === null ? '' : text('detail.with-epoch', { what: set(period.set), epoch: period.epoch });
-        return element('td', { class: tone, title: [`${id}: ${says}`, epoch, since(period)].filter(Boolean).join('\n') },
+        return element('td', { class: `role ${role}`, title: [`${id}: ${says}`, epoch, since(period)].filter(Boolean).join('\n') },
           element('span', { class: 'unseen' }, says));
       })))),
     element('tfoot', {}, element('tr', {}, when)));
   band.style.gridTemplateColumns = `auto ${periods.map((period, i) => `minmax(14px, ${widthOf(period, periods[i + 1])}fr)`).join(' ')}`;
-  return element('section', { class: 'history' }, element('h4', {}, text('history.title')), band);
+  const legend = element('ul', { class: 'legend', 'aria-label': text('page.legend') },
+    ...Object.entries(ROLES).map(([role, label]) => element('li', {}, element('span', { class: `role ${role}` }), text(label))));
+  return element('div', {}, element('h3', {}, text('history.title')), band, legend);
 }

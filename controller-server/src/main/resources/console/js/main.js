@@ -29,7 +29,7 @@ const machines = new Machines(model, actions, toList);
 const groups = new Groups(model, toGroup, () => {
   if (viewAt(window.location.hash)?.view === 'groups') replaceAddress(groups.address);
 });
-const timeline = new Timeline(toGroup);
+const timeline = new Timeline(byId('events'), { namesGroups: true });
 const charts = new Charts();
 
 /** Also a tab that nobody looks at says that something is wrong. */
@@ -63,6 +63,11 @@ function showView() {
   showTitle();
 }
 
+function focusSearch() {
+  if (detail.isOpen) toList();
+  groups.focusSearch();
+}
+
 function showAll() {
   showNodes(model.nodes);
   showHeadline(model.problems, model.nodes.knowsBrokers);
@@ -94,14 +99,14 @@ model.addEventListener('samples', () => charts.update());
 byId('show-machines').addEventListener('click', () => go(addressOf('machines')));
 document.querySelector('.skip').addEventListener('click', (event) => {
   event.preventDefault(); // its fragment is no address of a view
-  groups.focusSearch();
+  focusSearch();
 });
 document.addEventListener('keydown', (event) => {
   if (document.querySelector('dialog[open]')) return;
   const types = event.target.matches('input, select, textarea');
   if (event.key === '/' && !types && !event.ctrlKey && !event.metaKey && !event.altKey) {
     event.preventDefault();
-    groups.focusSearch();
+    focusSearch();
   } else if (event.key === 'Escape' && detail.isOpen) {
     toList();
   } else if (event.key === 'Escape' && types) {

@@ -17,7 +17,7 @@ function line(node, nodes) {
   const role = node.role === 'leader' ? text('nodes.leader') : node.voter ? text('nodes.follower') : text('nodes.learner');
   return element('li', { class: node.role === 'leader' ? 'leads' : '' },
     element('span', {}, element('b', {}, node.id), ` ${role}`),
-    element('span', { class: 'address', title: node.address }, node.address, node.id === nodes.self ? ` ${text('nodes.this')}` : ''),
+    element('span', { class: 'address' }, node.address, ' ', node.id === nodes.self ? element('small', {}, text('nodes.this')) : null),
     element('span', { class: tone, title: why }, says));
 }
 

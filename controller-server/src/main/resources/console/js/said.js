@@ -4,6 +4,13 @@
  */
 export const SAID = {
   "en": {
+    "NO_WRITES": "{affected} of {groups} {groups:group/groups} {affected:accepts/accept} no writes: {names}",
+    "NO_FIRST_MASTER": "{affected} of {groups} {groups:group/groups} {affected:is/are} waiting for {affected:its/their} first master: {names}",
+    "DAMAGED_LOG": "{affected} of {groups} {groups:group/groups} {affected:has/have} a corrupt commit log: {names}",
+    "NO_SUCCESSOR": "{affected} of {groups} {groups:group/groups} {affected:has/have} no replica that could take over: {names}",
+    "DUPLICATE_IDENTITY": "{affected} of {groups} {groups:group/groups} {affected:has/have} two brokers with one identity: {names}",
+    "NOT_WHOLE": "{affected} of {groups} {groups:group/groups} {affected:lacks/lack} a replica: {names}",
+
     "CAUSE_FIRST": "first election",
     "CAUSE_MASTER_DEAD": "master down",
     "CAUSE_MASTER_MISSING": "group had no master",

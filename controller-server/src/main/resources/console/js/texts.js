@@ -8,6 +8,7 @@ export const TEXTS = {
   "page.all-groups": { "en": "All groups", "zh": "全部 Broker 组" },
   "page.without-master": { "en": "{n} without a master", "zh": "{n} 个组无 Master" },
   "page.language": { "en": "Language", "zh": "语言" },
+  "page.legend": { "en": "Legend", "zh": "图例" },
   "page.close": { "en": "Close", "zh": "关闭" },
   "page.cancel": { "en": "Cancel", "zh": "取消" },
   "page.no-answer": { "en": "The controller is not responding.", "zh": "Controller 无响应。" },
@@ -78,10 +79,6 @@ export const TEXTS = {
   "groups.replicas": { "en": "Replicas", "zh": "副本" },
   "groups.set-epoch": { "en": "Set epoch", "zh": "Set Epoch" },
   "groups.lag": { "en": "Lag", "zh": "延迟" },
-  "groups.legend": {
-    "en": "Filled: in the SyncStateSet. Ring: master. Struck through: down. Underlined: drained.",
-    "zh": "实心：在 SyncStateSet 中。圆环：Master。删除线：失联。下划线：已排空。"
-  },
   "groups.lag-of": { "en": "The largest replication lag among the slaves", "zh": "各 Slave 中最大的复制延迟" },
   "groups.all": { "en": "all", "zh": "全部" },
   "groups.without-master": { "en": "no master", "zh": "无 Master" },
@@ -105,18 +102,23 @@ export const TEXTS = {
   "state.damaged": { "en": "log corrupt", "zh": "日志损坏" },
   "state.single": { "en": "one replica", "zh": "单副本" },
 
+  "obstacle.first": { "en": "awaiting the first election", "zh": "等待首次选主" },
+  "obstacle.waits": { "en": "election is pending", "zh": "正在等待选主" },
+  "obstacle.down": { "en": "in-sync replicas are down", "zh": "同步副本全部失联" },
+  "obstacle.ineligible": { "en": "no replica is eligible", "zh": "没有可当选的副本" },
+
   "problems.since": { "en": "{what}, since {time}", "zh": "{what}，自 {time} 起" },
   "problems.first-since": { "en": "{what}, the earliest since {time}", "zh": "{what}，最早自 {time} 起" },
   "problems.since-time": { "en": "Since {time}.", "zh": "自 {time} 起。" },
   "problems.alive": { "en": "replica {id} is alive", "zh": "副本 {id} 存活" },
   "problems.dead": { "en": "replica {id} is down", "zh": "副本 {id} 失联" },
+  "problems.obstacle": { "en": "Reason: {why}", "zh": "原因：{why}" },
   "problems.runbook": { "en": "Runbook", "zh": "运维手册" },
 
   "replica.master": { "en": "master", "zh": "Master" },
   "replica.slave": { "en": "slave", "zh": "Slave" },
   "replica.in-set": { "en": "in the SyncStateSet", "zh": "在 SyncStateSet 中" },
   "replica.not-in-set": { "en": "not in the SyncStateSet", "zh": "不在 SyncStateSet 中" },
-  "replica.in-sync": { "en": "in sync", "zh": "已同步" },
   "replica.not-in-sync": { "en": "out of sync", "zh": "未同步" },
   "replica.not-alive": { "en": "down", "zh": "失联" },
   "replica.drained": { "en": "drained", "zh": "已排空" },
@@ -125,9 +127,9 @@ export const TEXTS = {
 
   "detail.absent": { "en": "This cluster has no such group.", "zh": "该集群中没有这个组。" },
   "detail.removed": { "en": "This group was removed.", "zh": "该组已被删除。" },
-  "detail.nobody": { "en": "No master can be elected: {why}", "zh": "无法选出 Master：{why}" },
-  "detail.none": { "en": "none", "zh": "无" },
   "detail.with-epoch": { "en": "{what}, epoch {epoch}", "zh": "{what}，Epoch {epoch}" },
+  "detail.roles": { "en": "Roles", "zh": "角色" },
+  "detail.zone": { "en": "Zone", "zh": "可用区" },
   "detail.lease": { "en": "Lease", "zh": "租约" },
   "detail.lease-left": { "en": "expires in {time}; no other master is elected before then", "zh": "{time}后到期，到期前不会选出其他 Master" },
   "detail.heartbeat": { "en": "Last heartbeat", "zh": "最近心跳" },
@@ -149,6 +151,7 @@ export const TEXTS = {
   "detail.why-not-in-sync": { "en": "Out of sync because", "zh": "未同步的原因" },
 
   "history.title": { "en": "Role history", "zh": "角色变化" },
+  "history.down": { "en": "down now", "zh": "当前失联" },
   "history.now": { "en": "now", "zh": "现在" },
   "lags.title": { "en": "Lag, last 30 minutes", "zh": "延迟（最近 30 分钟）" },
   "lags.none": { "en": "none", "zh": "无" },
@@ -185,6 +188,7 @@ export const TEXTS = {
   "copy.copied": { "en": "Copied", "zh": "已复制" },
 
   "events.title": { "en": "Events", "zh": "事件" },
+  "events.of-group": { "en": "Events of this group", "zh": "该组的事件" },
   "events.leader": { "en": "{leader} became the leader, term {term}", "zh": "{leader} 成为 Controller Leader，任期 {term}" },
   "events.no-master": { "en": "no master, epoch {epoch}", "zh": "无 Master，Epoch {epoch}" },
   "events.master": {

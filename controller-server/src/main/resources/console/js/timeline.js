@@ -1,7 +1,7 @@
-import { byId, element } from './dom.js';
+import { groupLink } from './address.js';
+import { element } from './dom.js';
 import { duration, set, time } from './format.js';
 import { causeOf, text } from './language.js';
-import { keyOf } from './model.js';
 
 const MAX_SHOWN = 200;
 
@@ -42,7 +42,7 @@ function told(event) {
   }
 }
 
-function item(event, open) {
+function item(event, namesGroups) {
   const [what, tone] = told(event);
   const plain = causeOf(event);
   const cause = event.askedBy ? text('events.at', { cause: plain, address: event.askedBy }) : plain;
@@ -51,7 +51,7 @@ function item(event, open) {
   const inputs = event.inputs ?? [];
   return element('li', { 'data-kind': event.kind },
     element('time', { datetime: event.at ? new Date(event.at).toISOString() : '' }, time(event.at)),
-    event.name ? element('button', { type: 'button', onclick: () => open(keyOf(event)) }, event.name) : null,
+    namesGroups && event.name ? groupLink(event) : null,
     element('div', { class: `what ${event.unclean ? 'bad' : tone}` }, what),
     inputs.length === 0 ? element('div', { class: 'why' }, why) : element('details', { class: 'why' },
       element('summary', {}, why), element('ul', {}, ...inputs.map((input) => element('li', {}, input)))));
@@ -59,19 +59,27 @@ function item(event, open) {
 
 /** Events, the newest first. */
 export class Timeline {
-  #list = byId('events');
-  #open;
+  #list;
+  #namesGroups;
+  #loaded = '';
 
-  constructor(open) {
-    this.#open = open;
+  constructor(list, { namesGroups }) {
+    this.#list = list;
+    this.#namesGroups = namesGroups;
   }
 
+  /** Replaces the events. An unchanged list stays as it is, with its expanded entries. */
   load(history) {
-    this.#list.replaceChildren(...history.slice(-MAX_SHOWN).reverse().map((event) => item(event, this.#open)));
+    const shown = history.slice(-MAX_SHOWN).reverse();
+    const loaded = document.documentElement.lang + JSON.stringify(shown);
+    if (loaded === this.#loaded) return;
+    this.#loaded = loaded;
+    this.#list.replaceChildren(...shown.map((event) => item(event, this.#namesGroups)));
   }
 
   add(event) {
-    this.#list.prepend(item(event, this.#open));
+    this.#loaded = '';
+    this.#list.prepend(item(event, this.#namesGroups));
     if (this.#list.children.length > MAX_SHOWN) this.#list.lastElementChild.remove();
   }
 }

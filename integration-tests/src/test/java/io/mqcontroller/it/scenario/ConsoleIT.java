@@ -98,7 +98,7 @@ class ConsoleIT {
         }
         await("the group is shown", () -> browser.text("#canvas .row"), row -> row.contains(name + " " + cluster));
         await("and its election", () -> browser.text("#events"), events -> events.contains(name));
-        browser.click("#events button");
+        browser.click("#events a");
         signIn();
         await("what may be done", () -> browser.text("[data-action=drain-1]"), "Drain"::equals);
         pressEnterOn("[data-action=drain-1]");
@@ -158,7 +158,7 @@ class ConsoleIT {
             group.broker(1).die();
             group.broker(2).die();
             findAndOpen(group.name());
-            await("why nobody is elected", () -> browser.text(".trouble"), text -> text.startsWith("No master can be"));
+            await("why nobody is elected", () -> browser.text(".trouble"), text -> text.startsWith("Reason: "));
             await(
                     "nobody can be elected by hand either",
                     () -> browser.text("[data-action=elect][disabled]"),
@@ -193,7 +193,7 @@ class ConsoleIT {
             await("it is master", () -> browser.text("#detail"), text -> text.contains("1, epoch 1"));
             await(
                     "the timeline",
-                    () -> browser.text("#events"),
+                    () -> browser.text("#group-events"),
                     events -> events.contains("received a request: elect 1"));
             assertEquals(OptionalLong.of(1), group.view().master());
             browser.press("Escape");
@@ -252,7 +252,7 @@ class ConsoleIT {
             findAndOpen(group.name());
             browser.click("[data-action=drain-1]");
             browser.click("dialog[open] button.main");
-            await("the timeline", () -> browser.text("#events"), events -> events.contains("replica 1 drained"));
+            await("the timeline", () -> browser.text("#group-events"), events -> events.contains("replica 1 drained"));
             browser.press("Escape");
         }
     }

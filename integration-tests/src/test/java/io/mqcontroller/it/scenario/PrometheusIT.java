@@ -128,7 +128,7 @@ class PrometheusIT extends ClusterScenario {
             screenshots.take();
             browser.click(switchOver);
             browser.click("dialog button.main");
-            cluster.await("it is done", 60, () -> rowOf(browser), row -> row.contains(" " + before + " · "));
+            cluster.await("it is done", 60, () -> browser.text("#group-events"), events -> events.contains("master " + elected + " → " + before));
             // The page shows the election before the new master accepts writes, which ends the switchover.
             cluster.await("the dialog has closed", 60, () -> browser.text("dialog[open]")
                     .isEmpty());

@@ -261,7 +261,8 @@ final class AgentRouter {
             case OPERATOR -> answer(answer, frame, operators.serve(frame.getOperator(), requests));
             // It has been checked before, and tells who asks for all that follows.
             case PROOF -> answer.accept(Replies::ok);
-            case HELLO -> throw new BadRequestException("this connection has already sent its hello");
+            case TRUNCATION -> throw new BadRequestException("no truncation request was sent on this connection");
+case HELLO -> throw new BadRequestException("this connection has already sent its hello");
             case KIND_NOT_SET ->
                 answer.accept(() -> Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));

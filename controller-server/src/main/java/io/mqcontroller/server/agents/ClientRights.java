@@ -1,5 +1,6 @@
 package io.mqcontroller.server.agents;
 
+import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.OperatorRequest;
@@ -15,7 +16,7 @@ final class ClientRights {
     static Right of(ClientFrame frame) {
         return switch (frame.getKindCase()) {
             case HELLO, PROOF, KIND_NOT_SET -> Right.NONE;
-            case NEXT_BROKER_ID, APPLY_BROKER_ID, REGISTER, HEARTBEAT, ALTER_SYNC_STATE_SET, BROKER_ENDED ->
+            case NEXT_BROKER_ID, APPLY_BROKER_ID, REGISTER, HEARTBEAT, ALTER_SYNC_STATE_SET, BROKER_ENDED, TRUNCATION ->
                 Right.BROKER;
             // Agents let the controller choose; who names the new master is an operator.
             case ELECT_MASTER -> frame.getElectMaster().getDesignate() ? Right.OPERATE : Right.BROKER;
@@ -37,7 +38,7 @@ final class ClientRights {
             case BROKER_ENDED -> Optional.of(frame.getBrokerEnded().getGroup());
             case ELECT_MASTER -> Optional.of(frame.getElectMaster().getGroup());
             case GROUP -> Optional.of(frame.getGroup().getGroup());
-            case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR ->
+            case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR, TRUNCATION ->
                 Optional.empty();
         };
     }
@@ -87,7 +88,8 @@ final class ClientRights {
                     SNAPSHOT,
                     NODE_DRAIN,
                     COMPARE_LOGS,
-                    COMMIT_NOTHING -> Right.OPERATE;
+                    COMMIT_NOTHING, DISMISS_LOSS, PAUSE_ELECTIONS -> Right.OPERATE;
+case TRUNCATION -> request.getTruncation().getRequest().getAction() == TruncationAction.TRUNCATION_ACTION_LIST ? Right.READ : Right.OPERATE;
             case KIND_NOT_SET -> Right.NONE;
         };
     }

@@ -123,7 +123,7 @@ public final class OperatorRequests {
                                 reply,
                                 (frame, committed) -> frame.setOperator(OperatorReply.newBuilder()
                                         .setCommitNothing(CommitNothingReply.getDefaultInstance()))));
-            case KIND_NOT_SET ->
+            case TRUNCATION, DISMISS_LOSS, PAUSE_ELECTIONS, KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };

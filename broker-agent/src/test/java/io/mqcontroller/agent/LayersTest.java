@@ -71,7 +71,7 @@ class LayersTest {
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + "runtime..")
+                .resideInAnyPackage(ROOT + "runtime..", ROOT + "truncation..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT + "rocketmq..", "org.apache..", "io.netty..", "org.slf4j..")
@@ -83,6 +83,7 @@ class LayersTest {
     void arrowsPointDownwardInTheBinding() {
         List<String> layers = Stream.of(
                         "",
+                        ".resend",
                         ".forwarding",
                         ".fencing",
                         ".replication",

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
 import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
@@ -27,6 +28,7 @@ import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.agent.store.SyncedCopies;
@@ -35,7 +37,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +77,7 @@ final class AgentAssembly {
     private final Optional<LogComparer> comparer;
     private final PeerClient peers;
     private final LogExtentWatch extent;
+    private final LossTracking losses;
     private final RocketMqBrokerReplica replica;
     private final BrokerAgent agent;
     /** Empty until the broker runs, and if none is wanted. */
@@ -87,17 +89,17 @@ final class AgentAssembly {
             Supplier<String> ownAddress,
             ControllerAccess login,
             BrokerAdmission admission,
-            Properties properties) {
+            BrokerSettings settings) {
         this.broker = broker;
         this.ownAddress = ownAddress;
         this.login = login;
         this.admission = admission;
         BrokerConfig names = broker.getBrokerConfig();
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
-        config = AgentConfig.of(host(), properties);
+        config = AgentConfig.of(host(), settings.properties());
         services = new MasterServices(broker, writes);
         virtualIp = new VirtualIp(broker, ownAddress, config.masterAddress(), permit);
-        SyncedCopies files = new SyncedCopies(StoreFiles.of(properties));
+        SyncedCopies files = new SyncedCopies(StoreFiles.of(settings.properties()));
         smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
         forwarding = new ClientForwarding(
@@ -120,13 +122,17 @@ final class AgentAssembly {
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
         extent = new LogExtentWatch(store, Backlog.Progress.of(broker));
+        Supplier<Durability> durability = () -> settings.durability(config);
+        losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability);
         replica = new RocketMqBrokerReplica(
                 new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),
                 tables,
                 writes,
                 forwarding,
-                peers);
+                peers,
+                durability);
         agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
+        agent.serveTruncations(losses.truncations());
         admission.learnReplicasFrom(agent::replicas);
     }
 
@@ -217,6 +223,7 @@ final class AgentAssembly {
     void registerProcessors() {
         RequestRouting routing = new RequestRouting(broker, tables);
         routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
+        routing.serveResends(writes);
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
     }
 
@@ -227,7 +234,7 @@ final class AgentAssembly {
     void schedulePeriodicTasks() {
         ScheduledExecutorService timer = broker.getScheduledExecutorService();
         timer.scheduleWithFixedDelay(roles::connectNow, CONNECT_PERIOD_MS, CONNECT_PERIOD_MS, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(replication::removeExpiredTails, 1, 1, TimeUnit.HOURS);
+        timer.scheduleWithFixedDelay(losses::removeExpired, 1, 1, TimeUnit.HOURS);
         timer.scheduleWithFixedDelay(replication::disconnectOvertakenSlaves, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(replication::disconnectRemovedSlaves, 1, 1, TimeUnit.SECONDS);
         smallFiles.start();
@@ -249,6 +256,7 @@ final class AgentAssembly {
         comparer.ifPresent(LogComparer::start);
         virtualIp.start();
         extent.start();
+        losses.start();
         agent.start();
         if (config.companion()) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
@@ -262,6 +270,7 @@ final class AgentAssembly {
             OrderlyStop.giveRoleBack(agent, replica, forwarding, virtualIp);
         } finally {
             services.close(housekeeping);
+            losses.close();
             extent.close();
             comparer.ifPresent(LogComparer::close);
             try {

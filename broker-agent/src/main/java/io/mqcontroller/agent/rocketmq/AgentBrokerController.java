@@ -8,7 +8,6 @@ import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
@@ -19,7 +18,7 @@ import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 
 /** Calls the {@link AgentAssembly} at the steps of RocketMQ's start and stop. */
 final class AgentBrokerController extends BrokerController {
-    private final Properties properties;
+    private final BrokerSettings settings;
     private final ControllerAccess login;
     private final BrokerAdmission admission;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -30,8 +29,8 @@ final class AgentBrokerController extends BrokerController {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
         this.login = login;
         this.admission = admission;
-        properties = settings.properties();
-        getConfiguration().registerConfig(properties);
+        this.settings = settings;
+        getConfiguration().registerConfig(settings.properties());
     }
 
     /** The state of the agent; empty before its first step. */
@@ -44,7 +43,7 @@ final class AgentBrokerController extends BrokerController {
         if (!super.initializeMessageStore()) {
             return false;
         }
-        parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, properties);
+        parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, settings);
         return true;
     }
 

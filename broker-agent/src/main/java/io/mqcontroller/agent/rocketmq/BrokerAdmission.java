@@ -11,7 +11,6 @@ import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.util.List;
 import java.util.function.Supplier;
-import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.broker.auth.pipeline.AuthenticationPipeline;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
@@ -41,17 +40,8 @@ final class BrokerAdmission {
     /** @param stock RocketMQ's authentication and authorization */
     RequestPipeline pipeline(RequestPipeline stock) {
         RequestPipeline guard = new AgentRequestGuard(
-                credentials, replicas, this::checksClients, stock, new AuthenticationPipeline(settings.auth()));
+                credentials, replicas, settings::checksClients, stock, new AuthenticationPipeline(settings.auth()));
         return guard.pipe((ctx, request) -> bornHosts.onRequest(ctx.channel()));
-    }
-
-    private boolean checksClients() {
-        AuthConfig auth = settings.auth();
-        // ACL 1.0 has no getter from 5.3.3 on.
-        return auth.isAuthenticationEnabled()
-                || auth.isAuthorizationEnabled()
-                || Boolean.parseBoolean(
-                        settings.properties().getProperty("aclEnable", "").strip());
     }
 
     BornHosts bornHosts() {

@@ -20,6 +20,8 @@ import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
 import io.mqcontroller.agent.rocketmq.queues.QueueDeletionHook;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.resend.ResendProcessor;
+import io.mqcontroller.agent.rocketmq.resend.ResendReceiver;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
@@ -30,6 +32,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 
 /** Registers the agent's request processors on both client ports of a broker. */
 record RequestRouting(BrokerController broker, BrokerTables tables) {
@@ -82,6 +85,21 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                     AgentRequest.LOG_STATE.code(),
                     group.guard(new LogStateProcessor(broker::isSpecialServiceRunning, log)),
                     null);
+        }
+    }
+
+    /** A resend is not forwarded: its sender learns of the next master itself. */
+    void serveResends(WritesInProgress writes) {
+        NettyRequestProcessor resends = GroupIdentity.of(broker.getBrokerConfig())
+                .guard(new PermittedProcessor(
+                        new ResendProcessor(new ResendReceiver(broker)),
+                        writes,
+                        new AnswerGate(writes),
+                        (ctx, request) -> false));
+        ExecutorService thread = reader("mqagent-resend");
+        for (RemotingServer port : ports()) {
+            port.registerProcessor(AgentRequest.RESEND_CHECK.code(), resends, thread);
+            port.registerProcessor(AgentRequest.RESEND_STORE.code(), resends, thread);
         }
     }
 

@@ -21,6 +21,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -32,6 +33,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnection;
@@ -56,6 +58,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final WritesInProgress writes;
     private final ClientForwarding forwarding;
     private final PeerClient peers;
+    private final Supplier<Durability> durability;
     private final UnfitNotice unfitNotice = new UnfitNotice(System.out::println);
     private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
             RocketMqRelease.running().toString(),
@@ -82,7 +85,12 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             LogExtentWatch extent) {}
 
     RocketMqBrokerReplica(
-            Store parts, BrokerTables tables, WritesInProgress writes, ClientForwarding forwarding, PeerClient peers) {
+            Store parts,
+            BrokerTables tables,
+            WritesInProgress writes,
+            ClientForwarding forwarding,
+            PeerClient peers,
+            Supplier<Durability> durability) {
         store = parts.messages();
         storeConfig = (AgentStoreConfig) store.getMessageStoreConfig();
         replication = parts.replication();
@@ -96,6 +104,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         this.writes = writes;
         this.forwarding = forwarding;
         this.peers = peers;
+        this.durability = durability;
     }
 
     @Override
@@ -217,7 +226,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public AckRule wantedAckRule() {
-        return storeConfig.wantsAllInSync() ? AckRule.ALL_IN_SYNC : AckRule.WEAKER;
+        return storeConfig.wantsAllInSync() || replication.ackWatermark().claimsAllAck()
+                ? AckRule.ALL_IN_SYNC
+                : AckRule.WEAKER;
     }
 
     @Override
@@ -275,6 +286,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<BrokerRelease> release() {
         return release;
+    }
+
+    @Override
+    public Optional<Durability> durability() {
+        return Optional.of(durability.get());
     }
 
     @Override

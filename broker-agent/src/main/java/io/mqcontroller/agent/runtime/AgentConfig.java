@@ -29,6 +29,7 @@ import java.util.TreeSet;
  * @param masterAddress {@code masterAddress}: an IP address that moves with the master, or ""
  * @param zone {@code brokerZone}: the zone in which the broker stands, for the balance of masters over zones; or ""
  * @param logComparisonBytesPerSecond how fast a slave compares its log with its master's in the background; 0: never
+ * @param resendTruncatedMessages whether truncated messages that may have been acknowledged are resent automatically
  * @param notices values that were understood otherwise than they are written, one line each
  */
 @SuppressWarnings("InvalidParam") // The broker's names of keys are nearly ours.
@@ -44,6 +45,7 @@ public record AgentConfig(
         String masterAddress,
         String zone,
         long logComparisonBytesPerSecond,
+        boolean resendTruncatedMessages,
         List<String> notices) {
     private static final long DEFAULT_LEASE_MS = 2_000;
     /** Clients look for a new master every 30 s. */
@@ -70,7 +72,8 @@ public record AgentConfig(
             "roleChangeCommand",
             "masterAddress",
             "brokerZone",
-            "logComparisonBytesPerSecond");
+            "logComparisonBytesPerSecond",
+            "resendTruncatedMessages");
 
     /** The broker's own data, as known when its configuration has been read. */
     public record Host(String cluster, String brokerName, String address, String haAddress, Path identityFile) {}
@@ -115,6 +118,7 @@ public record AgentConfig(
         String masterAddress = reader.ipv4("masterAddress");
         String zone = reader.name("brokerZone");
         long comparisonBytes = reader.number("logComparisonBytesPerSecond", DEFAULT_COMPARISON_BYTES, 0, 1L << 40);
+        boolean resend = reader.bool("resendTruncatedMessages", false);
         reader.misspelt(OWN_KEYS);
         reader.throwMistakes();
         AgentSettings plain =
@@ -148,6 +152,7 @@ public record AgentConfig(
                 masterAddress,
                 zone,
                 comparisonBytes,
+                resend,
                 List.copyOf(notices));
     }
 

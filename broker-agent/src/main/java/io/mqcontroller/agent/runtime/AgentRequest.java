@@ -9,7 +9,9 @@ public enum AgentRequest {
     LOG_STATE(19_005),
     AUTHENTICATES(19_006),
     QUEUE_STATES(19_010),
-    QUEUE_ENTRIES(19_011);
+    QUEUE_ENTRIES(19_011),
+    RESEND_CHECK(19_020),
+    RESEND_STORE(19_021);
 
     private static final int FIRST_RESERVED = 19_000;
     private static final int LAST_RESERVED = 19_099;

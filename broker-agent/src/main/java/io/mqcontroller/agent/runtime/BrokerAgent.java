@@ -55,6 +55,7 @@ public final class BrokerAgent {
     private final StoreProbe probe;
     private final Controllers controllers;
     private final long resolvePeriodMs;
+    private final ControllerLink link;
     private final ActionExecutor executor;
     private final Thread thread;
     private long revokedEpoch;
@@ -111,20 +112,18 @@ public final class BrokerAgent {
         peers = new PeerQuestions(codec.group(), replica, this::tell);
         probe = new StoreProbe(replica);
         controllers = new Controllers(controllerAddr, config.lookUpControllers());
+        link = new ControllerLink(codec, replica, access, text -> listener.warn(text, null), this::tell);
         executor = new ActionExecutor(
-                new ActionExecutor.Parts(
-                        config,
-                        new ControllerLink(codec, replica, access, text -> listener.warn(text, null), this::tell),
-                        replica,
-                        permit,
-                        clock,
-                        peers,
-                        disk,
-                        listener),
+                new ActionExecutor.Parts(config, link, replica, permit, clock, peers, disk, listener),
                 this::tell,
                 stopped::countDown);
         thread = new Thread(this::run, "mqagent");
         thread.setDaemon(true);
+    }
+
+    /** Makes the replica's saved tails known to the controllers, and accessible through them. To be called before {@link #start}. */
+    public void serveTruncations(TruncationHandler handler) {
+        link.serveTruncations(handler);
     }
 
     /**

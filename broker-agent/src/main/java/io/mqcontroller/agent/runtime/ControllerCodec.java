@@ -11,6 +11,7 @@ import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
@@ -20,6 +21,7 @@ import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.ClusterRequest;
 import io.mqcontroller.proto.controller.ControllerMember;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupRequest;
@@ -31,20 +33,29 @@ import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.RegisterRequest;
+import io.mqcontroller.proto.controller.RelayedTruncationResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.controller.TruncationReport;
+import io.mqcontroller.proto.controller.TruncationResponse;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Converts the core's values to messages of {@code controller.proto} and back. */
 public final class ControllerCodec {
     private static final int PROTOCOL_VERSION = 1;
+    /** The request id of a frame that gets no response. The core never uses it. */
+    private static final long UNANSWERED = ControllerConnection.PROOF - 1;
 
     /** A controller keeps no more of a text, and closes the connection when a heartbeat is too long. */
     private static final int MAX_TEXT_LENGTH = 255;
 
+    private static final int MAX_WARNINGS = 8;
+
     private final GroupName group;
     private final String zone;
+    private final String leaseMode;
     private final BrokerReplica replica;
 
     /**
@@ -54,6 +65,7 @@ public final class ControllerCodec {
     ControllerCodec(AgentSettings settings, String zone, BrokerReplica replica) {
         this.replica = replica;
         this.zone = zone;
+        leaseMode = settings.leaseMode().name().toLowerCase(Locale.ROOT);
         group = GroupName.newBuilder()
                 .setCluster(settings.cluster())
                 .setBrokerName(settings.brokerName())
@@ -132,6 +144,7 @@ public final class ControllerCodec {
                 .setZone(zone);
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
+        replica.durability().ifPresent(settings -> status.setDurability(durability(settings)));
         replica.cutOff().ifPresent(status::setCutOff);
         replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
                 .setBrokerVersionWarning(truncated(release.warning())));
@@ -162,6 +175,38 @@ public final class ControllerCodec {
                 .setMasterGone(heartbeat.masterGone())
                 .setKnown(known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked()))
                 .setCandidacy(candidacy())
+                .build();
+    }
+
+    private DurabilitySettings.Builder durability(Durability settings) {
+        return DurabilitySettings.newBuilder()
+                .setAllAck(settings.allAck())
+                .setSyncFlush(settings.syncFlush())
+                .setMinInSyncReplicas(Math.max(0, settings.minInSyncReplicas()))
+                .setInSyncReplicas(Math.max(0, settings.inSyncReplicas()))
+                .setCleanForcibly(settings.cleanForcibly())
+                .setFileReservedHours(Math.max(0, settings.fileReservedHours()))
+                .setLeaseMode(leaseMode)
+                .setResendTruncated(settings.resendTruncated())
+                .setAclEnabled(settings.aclEnabled())
+                .addAllWarnings(settings.warnings().stream()
+                        .limit(MAX_WARNINGS)
+                        .map(ControllerCodec::truncated)
+                        .toList());
+    }
+
+    static ClientFrame withTruncations(ClientFrame heartbeat, TruncationReport report) {
+        ClientFrame.Builder frame = heartbeat.toBuilder();
+        frame.getHeartbeatBuilder().getStatusBuilder().setTruncations(report);
+        return frame.build();
+    }
+
+    static ClientFrame relayed(long relayId, TruncationResponse response) {
+        return ClientFrame.newBuilder()
+                .setRequestId(UNANSWERED)
+                .setTruncation(RelayedTruncationResponse.newBuilder()
+                        .setRelayId(relayId)
+                        .setResponse(response))
                 .build();
     }
 

@@ -4,10 +4,13 @@ import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.LeaderHint;
+import io.mqcontroller.proto.controller.RelayedTruncationRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -24,6 +27,8 @@ final class ControllerLink implements AutoCloseable {
     /** By number. Mostly one; beside it there may be one to a leader that has not answered in time. */
     private final Map<Long, ControllerConnection> open = new ConcurrentHashMap<>();
 
+    private volatile Optional<TruncationHandler> truncations = Optional.empty();
+
     /** @param complaints told in words what a controller has against this broker, though it serves it */
     ControllerLink(
             ControllerCodec codec,
@@ -36,6 +41,10 @@ final class ControllerLink implements AutoCloseable {
         this.codec = codec;
         this.replica = replica;
         this.mailbox = mailbox;
+    }
+
+    void serveTruncations(TruncationHandler handler) {
+        truncations = Optional.of(handler);
     }
 
     void dial(AgentAction.Dial action) {
@@ -53,9 +62,18 @@ final class ControllerLink implements AutoCloseable {
     }
 
     void ask(AgentAction.Ask action) {
-        ControllerConnection connection = open.get(action.connection());
+        ClientFrame frame = codec.frame(action.request(), action.content());
+        if (frame.hasHeartbeat() && truncations.isPresent()) {
+            frame = ControllerCodec.withTruncations(frame, truncations.get().report());
+        }
+        send(action.connection(), frame);
+    }
+
+    /** Any thread. */
+    private void send(long number, ClientFrame frame) {
+        ControllerConnection connection = open.get(number);
         if (connection != null) {
-            connection.send(codec.frame(action.request(), action.content()));
+            connection.send(frame);
         }
     }
 
@@ -104,6 +122,11 @@ final class ControllerLink implements AutoCloseable {
                 mailbox.accept(new AgentEvent.Answered(number, frame.getRequestId(), answer));
             } else if (frame.hasChanged()) {
                 mailbox.accept(new AgentEvent.Pushed(number, ControllerCodec.view(frame.getChanged())));
+            } else if (frame.hasTruncation()) {
+                RelayedTruncationRequest relayed = frame.getTruncation();
+                truncations.ifPresent(handler -> handler.handle(
+                        relayed.getRequest(),
+                        response -> send(number, ControllerCodec.relayed(relayed.getRelayId(), response))));
             } else if (frame.hasLeader()) {
                 onLeader(frame.getLeader());
             }

@@ -121,6 +121,11 @@ public interface BrokerReplica {
         return Optional.empty();
     }
 
+    /** The settings from which the controllers derive what the group survives; empty if unknown. From any thread. */
+    default Optional<Durability> durability() {
+        return Optional.empty();
+    }
+
     /** The results of comparing the replica's log with its master's; empty: it is never compared. From any thread. */
     default Optional<LogComparison> logComparison() {
         return Optional.empty();

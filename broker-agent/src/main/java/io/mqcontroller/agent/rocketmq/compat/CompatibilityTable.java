@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.constant.HAProxyConstants;
+import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
@@ -66,6 +67,7 @@ public final class CompatibilityTable {
     /** Lists the private and protected members that {@link StoreInternals} reaches by reflection. */
     enum Hidden {
         HA_SERVICE_OF_STORE(STORE, "haService", type("store/ha/HAService")),
+        INDEX(STORE, "indexService", type("store/index/IndexService")),
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
         THREAD("common/ServiceThread", "thread", "Ljava/lang/Thread;"),
@@ -318,6 +320,27 @@ public final class CompatibilityTable {
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_SCHEDULE_TOPIC", TopicValidator.RMQ_SYS_SCHEDULE_TOPIC),
+            constant("common/constant/PermName", "PERM_READ", PermName.PERM_READ),
+            constant("common/constant/PermName", "PERM_WRITE", PermName.PERM_WRITE),
+            mentions(
+                    PROPERTIES,
+                    "the property",
+                    "UNIQ_KEY",
+                    "REAL_QID",
+                    "DELAY",
+                    "TIMER_OUT_MS",
+                    "TIMER_DELIVER_MS",
+                    "TIMER_DEQUEUE_MS",
+                    "TIMER_ROLL_TIMES",
+                    "TIMER_DEL_UNIQKEY",
+                    "TRANSACTION_CHECK_TIMES",
+                    "TRAN_PREPARED_QUEUE_OFFSET"),
+            mentions(
+                    "common/topic/TopicValidator",
+                    "the topic",
+                    "RMQ_SYS_TRANS_HALF_TOPIC",
+                    "RMQ_SYS_TRANS_OP_HALF_TOPIC"),
+            mentions(TIMER, "the topic", "rmq_sys_wheel_timer"),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),

@@ -34,6 +34,7 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.apache.rocketmq.store.ha.io.AbstractHAReader;
 import org.apache.rocketmq.store.ha.io.HAWriter;
+import org.apache.rocketmq.store.index.IndexService;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.RocksDBConsumeQueueStore;
@@ -47,6 +48,11 @@ public final class StoreInternals {
     /** Replaces the store's replication before the store is loaded. In controller mode RocketMQ offers no choice of it. */
     public static void replaceReplication(DefaultMessageStore store, AutoSwitchHAService replication) {
         set(Hidden.HA_SERVICE_OF_STORE, store, replication);
+    }
+
+    /** The index of messages by key. The store's own query cannot cope with the entries of truncated messages. */
+    public static IndexService index(DefaultMessageStore store) {
+        return (IndexService) get(Hidden.INDEX, store);
     }
 
     /** Replaces the epoch file, after the replication has made its own, and before that is used. */

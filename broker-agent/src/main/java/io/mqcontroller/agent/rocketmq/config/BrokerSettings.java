@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.VirtualIpSetup;
+import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.Secrets;
 import java.lang.reflect.Field;
@@ -25,12 +26,14 @@ import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.config.FlushDiskType;
 
 /**
  * Holds the configuration of a broker with the agent, as RocketMQ's objects and as keys.
  *
  * @param properties the keys of the file
  * @param notices what counts differently from how it is written, a line each
+ * @param durabilityWarnings the misspelt keys and values that put messages at risk, a line each
  */
 public record BrokerSettings(
         BrokerConfig broker,
@@ -39,7 +42,8 @@ public record BrokerSettings(
         AgentStoreConfig store,
         AuthConfig auth,
         Properties properties,
-        List<String> notices) {
+        List<String> notices,
+        List<String> durabilityWarnings) {
     private static final int DEFAULT_PORT = 10_911;
     /** RocketMQ's is 5 s, and so long a slave that has nothing to copy stays out of the SyncStateSet after a switch. */
     private static final int HA_HEARTBEAT_MS = 1_000;
@@ -70,6 +74,7 @@ public record BrokerSettings(
         store.setHaSendHeartbeatInterval(HA_HEARTBEAT_MS);
         List<String> notices = new ArrayList<>(conf.notices());
         notices.addAll(TypedValues.settle(properties, parts));
+        List<String> warnings = DurabilityWarnings.of(properties, keys(parts), parts);
         notices.addAll(VirtualIpSetup.replaceGuess(properties, broker.getBrokerIP1()));
         for (Object part : parts) {
             MixAll.properties2Object(properties, part);
@@ -79,7 +84,7 @@ public record BrokerSettings(
         notices.addAll(CredentialsCheck.warnings(properties));
         notices.addAll(UncopiedProgress.warnings(parts));
         BrokerSettings settings =
-                new BrokerSettings(broker, server, client, store, auth, properties, List.copyOf(notices));
+                new BrokerSettings(broker, server, client, store, auth, properties, List.copyOf(notices), warnings);
         settings.check();
         settings.complete();
         return settings;
@@ -144,6 +149,28 @@ public record BrokerSettings(
         auth.setConfigName(broker.getBrokerName());
         auth.setClusterName(broker.getBrokerClusterName());
         auth.setAuthConfigPath(Path.of(store.getStorePathRootDir(), "config").toString());
+    }
+
+    /** Whether the broker has ACL 1.0 or 2.0 enabled. */
+    public boolean checksClients() {
+        // ACL 1.0 has no getter from 5.3.3 on.
+        return auth.isAuthenticationEnabled()
+                || auth.isAuthorizationEnabled()
+                || Boolean.parseBoolean(properties.getProperty("aclEnable", "").strip());
+    }
+
+    /** The values now: an operator can change most of them while the broker runs. */
+    public Durability durability(AgentConfig agent) {
+        return new Durability(
+                store.wantsAllInSync(),
+                store.getFlushDiskType() == FlushDiskType.SYNC_FLUSH,
+                store.getMinInSyncReplicas(),
+                store.getInSyncReplicas(),
+                store.isCleanFileForciblyEnable(),
+                store.getFileReservedTime(),
+                agent.resendTruncatedMessages(),
+                checksClients(),
+                durabilityWarnings);
     }
 
     /** Formats the effective values as lines of a file; secrets are left out. */

@@ -31,8 +31,9 @@ public final class LogAlignment {
      * @param keep up to where the log stays
      * @param epochs the log's epochs then
      * @param known whether the master once had all of this log, so that nothing is lost by what is cut off
+     * @param sharedUntil up to where epochs say that the master has or had this log; empty: they share no epoch
      */
-    public record Plan(long logEnd, long keep, List<Start> epochs, boolean known) {
+    public record Plan(long logEnd, long keep, List<Start> epochs, boolean known, OptionalLong sharedUntil) {
         public boolean cuts() {
             return keep < logEnd;
         }
@@ -112,7 +113,7 @@ public final class LogAlignment {
             requireCommonHistory(sameUntil);
         }
         if (goesOn && sameUntil >= end) {
-            return new Plan(end, end, myEpochs, true);
+            return new Plan(end, end, myEpochs, true, OptionalLong.of(end));
         }
         long keep = goesOn ? commonEnd(sameUntil, end, theirs) : 0;
         // A replica that joined after files had expired also lacks the first epoch, but it shares a later one with its
@@ -126,7 +127,12 @@ public final class LogAlignment {
         List<Start> epochs =
                 theirs.starts().stream().filter(start -> start.offset() < keep).toList();
         requireSource(keep, theirs);
-        return new Plan(end, keep, epochs, known && !goesOn);
+        return new Plan(
+                end,
+                keep,
+                epochs,
+                known && !goesOn,
+                proven ? OptionalLong.of(agreed.get().offset()) : OptionalLong.empty());
     }
 
     /** Whether this log is older than controllers, and the master began with nothing when there were some. */

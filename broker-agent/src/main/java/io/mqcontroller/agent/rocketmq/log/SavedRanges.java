@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.store.FileSync;
+import io.mqcontroller.agent.truncation.TailOrigin;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,11 +18,12 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.logfile.MappedFile;
 
 /**
  * Saves parts of the commit log before they are truncated or overwritten: they may be the only copy of a message. Each part gets
- * a directory in {@code cut-off}, for as long as the store keeps messages. A file is named after the offset of its first byte.
+ * a directory in {@code cut-off}. A file is named after the offset of its first byte.
  */
 public final class SavedRanges {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -47,9 +49,13 @@ public final class SavedRanges {
     public SavedRanges(DefaultMessageStore store) {
         this.store = store;
         log = new LogRanges(store);
-        folder = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), "cut-off");
+        folder = folderOf(store.getMessageStoreConfig());
         removeAll(directory -> directory.toString().endsWith(INCOMPLETE));
-        removeExpired(Instant.now());
+        removeExpired(Instant.now(), tail -> false);
+    }
+
+    public static Path folderOf(MessageStoreConfig config) {
+        return Path.of(config.getStorePathRootDir(), "cut-off");
     }
 
     /** Describes, for people, where truncated messages are kept; empty: there are none. */
@@ -63,8 +69,9 @@ public final class SavedRanges {
      * @return the directory that holds it
      * @throws IOException if it cannot be saved completely; nothing is left of the attempt
      */
-    public Path saveTail(long from, Instant now) throws IOException {
+    public Path saveTail(long from, TailOrigin origin, Instant now) throws IOException {
         Path saved = save(TIME.format(now) + TRUNCATED + from, directory -> {
+            origin.writeTo(directory);
             for (MappedFile file :
                     List.copyOf(store.getCommitLog().getMappedFileQueue().getMappedFiles())) {
                 long begin = Math.max(from, file.getFileFromOffset());
@@ -75,7 +82,7 @@ public final class SavedRanges {
                 }
             }
         });
-        removeExpired(now);
+        removeExpired(now, tail -> false);
         return saved;
     }
 
@@ -130,9 +137,19 @@ public final class SavedRanges {
         }
     }
 
-    /** Removes what is older than the store keeps messages. */
-    public void removeExpired(Instant now) {
-        removeAll(directory -> !directory.toString().endsWith(INCOMPLETE) && hasExpired(directory, now));
+    /**
+     * Removes what has not changed for as long as the store keeps messages.
+     *
+     * @param isDisposable whether the truncated messages in this directory are harmless, resent or dismissed; the others stay
+     */
+    public void removeExpired(Instant now, Predicate<Path> isDisposable) {
+        removeAll(directory -> !directory.toString().endsWith(INCOMPLETE)
+                && hasExpired(directory, now)
+                && (!isTail(directory) || isDisposable.test(directory)));
+    }
+
+    private static boolean isTail(Path directory) {
+        return directory.getFileName().toString().contains(TRUNCATED);
     }
 
     /** Whether the whole commit log is older than the store keeps messages. */
@@ -151,11 +168,10 @@ public final class SavedRanges {
             for (Path directory : directories()) {
                 if (which.test(directory)) {
                     remove(directory);
+                    LOG.info("agent: deleted {}", directory);
                 }
             }
-            describe(directories().stream()
-                    .filter(directory -> directory.getFileName().toString().contains(TRUNCATED))
-                    .toList());
+            describe(directories().stream().filter(SavedRanges::isTail).toList());
         } catch (IOException e) {
             LOG.warn("agent: cannot delete the expired files in " + folder, e);
         }

@@ -164,7 +164,7 @@ class AgentHaClient extends WakeableHaClient {
         long end = store.getMaxPhyOffset();
         long keep =
                 epochs.agreesUntil(end, master).filter(store::isOffsetAligned).orElse(end);
-        preparation.saveAndTruncate(keep);
+        preparation.saveAndTruncate(keep, OptionalLong.of(keep));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
+import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SocketChannel;
@@ -29,6 +30,7 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnection;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.rocksdb.RocksDBException;
@@ -154,9 +156,23 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return preparation.saved();
     }
 
-    /** Removes parts of the log that were cut off long ago. */
-    public void removeExpiredTails() {
-        preparation.removeExpiredTails();
+    /** Exists once the store is loaded. */
+    public AckWatermark ackWatermark() {
+        return preparation.ackWatermark();
+    }
+
+    /** How much of this master's log every member of the SyncStateSet has confirmed; 0 while one is disconnected. */
+    public long confirmedByAll(long masterId) {
+        long confirmed = getDefaultMessageStore().getMaxPhyOffset();
+        Set<Long> missing = getSyncStateSet();
+        missing.remove(masterId);
+        for (HAConnection connection : getConnectionList()) {
+            if (connection.getCurrentState() == HAConnectionState.TRANSFER
+                    && missing.remove(((AutoSwitchHAConnection) connection).getSlaveId())) {
+                confirmed = Math.min(confirmed, connection.getSlaveAckOffset());
+            }
+        }
+        return missing.isEmpty() ? confirmed : 0;
     }
 
     /**

@@ -9,12 +9,16 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.truncation.AckWatermark;
+import io.mqcontroller.agent.truncation.TailOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +52,7 @@ public final class SlaveLogPreparation {
     private final Function<String, MasterLog> masters;
     private final LogRanges log;
     private final SavedRanges saved;
+    private final AckWatermark acknowledged;
     private volatile String problem = "";
     /** The master whose history this log was last found to share; empty: none. */
     private volatile String alignedWith = "";
@@ -72,6 +77,7 @@ public final class SlaveLogPreparation {
         this.masters = masters;
         log = new LogRanges(store);
         saved = new SavedRanges(store);
+        acknowledged = new AckWatermark(Path.of(store.getMessageStoreConfig().getStorePathRootDir()));
     }
 
     /** Why this log can't be made to agree with the master's; empty when it can. */
@@ -92,9 +98,8 @@ public final class SlaveLogPreparation {
         return saved;
     }
 
-    /** Removes parts that were cut off longer ago than the store keeps messages. */
-    public void removeExpiredTails() {
-        saved.removeExpired(Instant.now());
+    AckWatermark ackWatermark() {
+        return acknowledged;
     }
 
     /** Whether copying may begin now. If not, call it again soon; what it found out before is used then. */
@@ -185,7 +190,7 @@ public final class SlaveLogPreparation {
                         master);
                 StoreTruncation.cut(store, plan.keep());
             } else {
-                saveAndTruncate(plan.keep());
+                saveAndTruncate(plan.keep(), plan.sharedUntil());
             }
         }
         if (!plan.epochs().equals(starts(epochs.getAllEntries()))) {
@@ -196,7 +201,7 @@ public final class SlaveLogPreparation {
     }
 
     /** Truncates the log to where it agrees with the master's. What lies behind may be the only copy, and is saved first. */
-    void saveAndTruncate(long keep) {
+    void saveAndTruncate(long keep, OptionalLong sharedUntil) {
         Optional<ByteRange> tail = Optional.of(new ByteRange(keep, Math.max(keep, log.end())));
         if (keep < log.end() && !tail.equals(savedTail)) {
             try {
@@ -206,7 +211,7 @@ public final class SlaveLogPreparation {
                         master,
                         keep,
                         log.end(),
-                        saved.saveTail(keep, Instant.now()));
+                        saved.saveTail(keep, originOf(keep, sharedUntil), Instant.now()));
             } catch (IOException e) {
                 throw new UncheckedIOException(
                         "the end of its commit log, from offset " + keep
@@ -216,7 +221,21 @@ public final class SlaveLogPreparation {
             savedTail = tail;
         }
         StoreTruncation.cut(store, keep);
+        acknowledged.onTruncation(keep);
         savedTail = Optional.empty();
+    }
+
+    /** More is truncated than is lost if the shared part has expired on the master. */
+    private TailOrigin originOf(long keep, OptionalLong sharedUntil) {
+        long from = Math.max(Math.max(keep, log.begin()), sharedUntil.orElse(0));
+        long acknowledgedUntil = sharedUntil.isPresent() ? acknowledged.offset() : TailOrigin.UNKNOWN;
+        return new TailOrigin(from, log.end(), epochAt(from), epochAt(log.end() - 1), acknowledgedUntil);
+    }
+
+    private int epochAt(long offset) {
+        return EpochHistory.at(starts(epochs.getAllEntries()), offset)
+                .map(EpochHistory.Start::epoch)
+                .orElse(0);
     }
 
     private void complain(Throwable cause) {

@@ -83,6 +83,19 @@ public final class StoreRoleSwitch {
         return role != null && replication.isAlignedWith(role.masterAddress()) ? role : null;
     }
 
+    /** The epoch under which this store leads, or replicates with nothing left to truncate; 0: it does neither. */
+    public int alignedEpoch() {
+        MasterRole master = leading;
+        if (master != null) {
+            return master.epoch();
+        }
+        SlaveRole slave = followingWithCommonHistory();
+        HAClient client = replication.getHAClient();
+        return slave != null && client != null && client.getCurrentState() == HAConnectionState.TRANSFER
+                ? slave.epoch()
+                : 0;
+    }
+
     public void becomeMaster(MasterRole role) throws RocksDBException, IOException {
         replication.setLocalBrokerId(role.brokerId());
         replication.setSyncStateSet(role.syncStateSet());

@@ -75,8 +75,8 @@ class CompatibilityCheckTest {
                         "method long AutoSwitchHAService.truncateInvalidMsg() is final",
                         new DoctoredRelease().withAccess(HA_SERVICE, "truncateInvalidMsg", ACC_PUBLIC | ACC_FINAL)),
                 arguments(
-                        "method void AutoSwitchHAService.removeExpiredTails() would be overridden by accident",
-                        new DoctoredRelease().with(HA_SERVICE, ACC_PUBLIC, "removeExpiredTails", "()V", null)),
+                        "method void AutoSwitchHAService.disconnectRemovedSlaves() would be overridden by accident",
+                        new DoctoredRelease().with(HA_SERVICE, ACC_PUBLIC, "disconnectRemovedSlaves", "()V", null)),
                 arguments(
                         "method void PutMessageHook.afterPut() is abstract, and PermitHook lacks it",
                         new DoctoredRelease()

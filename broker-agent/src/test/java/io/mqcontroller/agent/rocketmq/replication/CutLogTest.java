@@ -52,8 +52,9 @@ class CutLogTest extends StoreScenario {
         old.follow(stranger, 3);
         old.awaitAllOf(stranger);
         try (Stream<Path> files = Files.walk(folder.resolve("1/cut-off"))) {
-            byte[] kept = Files.readAllBytes(
-                    files.filter(Files::isRegularFile).findFirst().orElseThrow());
+            byte[] kept = Files.readAllBytes(files.filter(file -> file.endsWith("0".repeat(20)))
+                    .findFirst()
+                    .orElseThrow());
             assertArrayEquals(had, Arrays.copyOf(kept, had.length));
         }
     }

@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.runtime.PrintingListener;
+import io.mqcontroller.agent.spi.Durability;
+import io.mqcontroller.agent.truncation.TruncationService;
+import io.mqcontroller.proto.controller.TruncationSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +24,8 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a former master saves what it truncates. */
 @Tag("stores")
@@ -44,6 +52,32 @@ class SavedTailTest extends StoreScenario {
 
         old.awaitAllOf(next);
         assertTailIsSavedOnce();
+    }
+
+    @ParameterizedTest(name = "all-ack {0}")
+    @ValueSource(booleans = {false, true})
+    void aTailIsCountedAndExpiresOnlyIfItIsHarmless(boolean allAck) throws Exception {
+        diverge();
+        old.replication().ackWatermark().update(allAck, 0, old.ranges().end() - tail.length);
+        old.follow(next, 2);
+        old.awaitAllOf(next);
+        Path saved = folder.resolve("1/cut-off");
+        Durability settings = new Durability(allAck, false, 1, 1, true, 72, false, false, List.of());
+        try (TruncationService service = new TruncationService(new TruncationService.Host(
+                saved, null, level -> 0, old.roles()::alignedEpoch, () -> settings, new PrintingListener()))) {
+            service.start();
+            StoreReplica.within("the tail is counted")
+                    .until(() -> service.report().getCountedEpoch() == 2);
+
+            TruncationSummary summary = service.report().getTruncations(0);
+            assertEquals(15, summary.getMessages());
+            assertEquals(0, summary.getUnreadableBytes());
+            assertEquals(1, summary.getLastEpoch());
+            old.replication()
+                    .savedRanges()
+                    .removeExpired(Instant.now().plus(Duration.ofDays(30)), service::isDisposable);
+            assertEquals(allAck ? 0 : 1, list(saved).size());
+        }
     }
 
     @Test
@@ -97,7 +131,9 @@ class SavedTailTest extends StoreScenario {
         assertEquals(1, saved.size(), saved::toString);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (Path file : list(saved.get(0))) {
-            bytes.write(Files.readAllBytes(file));
+            if (!file.endsWith("origin")) {
+                bytes.write(Files.readAllBytes(file));
+            }
         }
         // A linked file has its full length.
         assertArrayEquals(tail, Arrays.copyOf(bytes.toByteArray(), tail.length));

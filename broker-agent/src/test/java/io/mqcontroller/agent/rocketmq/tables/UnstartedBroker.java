@@ -12,11 +12,11 @@ import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /** Makes a real broker with its tables, but without a message store or an open port. */
-final class UnstartedBroker {
+public final class UnstartedBroker {
     private UnstartedBroker() {}
 
     /** @param keys as in {@code broker.conf} */
-    static BrokerController in(Path store, String... keys) {
+    public static BrokerController in(Path store, String... keys) {
         Properties properties = new Properties();
         properties.setProperty("storePathRootDir", store.toString());
         for (String key : keys) {
@@ -30,7 +30,7 @@ final class UnstartedBroker {
     }
 
     /** Some releases ask the message store for its configuration while they stop. */
-    static void stop(BrokerController broker) {
+    public static void stop(BrokerController broker) {
         broker.setMessageStore((MessageStore) Proxy.newProxyInstance(
                 MessageStore.class.getClassLoader(),
                 new Class<?>[] {MessageStore.class},

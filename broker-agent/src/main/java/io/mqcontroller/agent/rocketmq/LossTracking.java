@@ -1,0 +1,106 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
+import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.rocketmq.resend.ResendClient;
+import io.mqcontroller.agent.rocketmq.resend.ResentMessages;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.spi.Durability;
+import io.mqcontroller.agent.spi.MasterRole;
+import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.truncation.TruncationService;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+
+/** Connects the {@link TruncationService} to a broker, and keeps the broker's {@link AckWatermark} current. */
+final class LossTracking implements AutoCloseable {
+    private static final long WATERMARK_PERIOD_MS = 100;
+
+    private final BrokerController broker;
+    private final ConfirmedHaService replication;
+    private final StoreRoleSwitch roles;
+    private final WritesInProgress writes;
+    private final Supplier<Durability> settings;
+    private final TruncationService truncations;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-ack-watermark"));
+    private boolean failing;
+
+    LossTracking(
+            BrokerController broker,
+            Supplier<String> ownAddress,
+            ConfirmedHaService replication,
+            StoreRoleSwitch roles,
+            WritesInProgress writes,
+            Supplier<Durability> settings) {
+        this.broker = broker;
+        this.replication = replication;
+        this.roles = roles;
+        this.writes = writes;
+        this.settings = settings;
+        ResendClient master = new ResendClient(
+                () -> broker.getBrokerOuterAPI().getRemotingClient(),
+                GroupIdentity.of(broker.getBrokerConfig()),
+                () -> roles.leading() != null
+                        ? Optional.of(ownAddress.get())
+                        : Optional.ofNullable(roles.following()).map(SlaveRole::masterAddress));
+        truncations = new TruncationService(new TruncationService.Host(
+                SavedRanges.folderOf(broker.getMessageStoreConfig()),
+                master,
+                new ResentMessages(broker)::delayMsOfLevel,
+                roles::alignedEpoch,
+                settings,
+                new BrokerLog()));
+    }
+
+    TruncationService truncations() {
+        return truncations;
+    }
+
+    /** Needs a loaded store, and must precede the broker's first role. */
+    void start() {
+        updateWatermark();
+        timer.scheduleWithFixedDelay(
+                this::updateWatermark, WATERMARK_PERIOD_MS, WATERMARK_PERIOD_MS, TimeUnit.MILLISECONDS);
+        truncations.start();
+    }
+
+    void removeExpired() {
+        replication.savedRanges().removeExpired(Instant.now(), truncations::isDisposable);
+    }
+
+    private void updateWatermark() {
+        try {
+            MasterRole role = roles.leading();
+            long confirmed = role == null ? 0 : replication.confirmedByAll(role.brokerId());
+            // The permit is checked afterwards: a fenced master acknowledges nothing, whatever its slaves have.
+            replication
+                    .ackWatermark()
+                    .update(
+                            settings.get().allAck(),
+                            writes.mayBegin() ? confirmed : 0,
+                            broker.getMessageStore().getMaxPhyOffset());
+            failing = false;
+        } catch (IOException | RuntimeException e) {
+            if (!failing) {
+                new BrokerLog().warn("cannot record which messages were acknowledged: " + e, null);
+            }
+            failing = true;
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdown();
+        truncations.close();
+    }
+}

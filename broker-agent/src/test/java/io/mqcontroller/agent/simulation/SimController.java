@@ -136,7 +136,8 @@ final class SimController extends SimProcess
                         : new InSyncFirstPolicy(),
                 this,
                 this,
-                event -> {});
+                event -> {},
+                this::nowMs);
         service = new LoopService(this);
         tick();
     }

@@ -1,6 +1,8 @@
 package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.Truncations;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param zone in which its broker stands, or ""
  * @param log how its log compares with its master's; empty: the agent does not compare logs
  * @param cutOff in words: what was cut off the log, and where it is kept; "" if nothing was
+ * @param truncations and {@code durability}: empty if the agent does not report them
  */
 public record AgentStatus(
         long leaseRemainingMs,
@@ -22,7 +25,21 @@ public record AgentStatus(
         String zone,
         Optional<LogComparison> log,
         String cutOff,
-        BrokerRelease release) {
+        BrokerRelease release,
+        Optional<Truncations> truncations,
+        Optional<Durability> durability) {
+    /** The status of an agent that reports neither truncations nor its settings. */
+    public AgentStatus(
+            long leaseRemainingMs,
+            long fencings,
+            List<Slave> slaves,
+            String zone,
+            Optional<LogComparison> log,
+            String cutOff,
+            BrokerRelease release) {
+        this(leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, Optional.empty(), Optional.empty());
+    }
+
     public AgentStatus {
         slaves = List.copyOf(slaves);
         Objects.requireNonNull(zone, "zone");

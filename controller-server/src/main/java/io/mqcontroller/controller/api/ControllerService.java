@@ -3,7 +3,9 @@ package io.mqcontroller.controller.api;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
 import java.util.List;
@@ -76,6 +78,15 @@ public interface ControllerService {
      */
     CompletionStage<Reply<List<LogOrder>>> compareLogs(CompareLogs request);
 
+    /** Pauses or resumes automatic elections. */
+    CompletionStage<Reply<Paused>> pauseElections(PauseElections request);
+
+    /** Closes open losses without recovering them. Answered with those that were open. */
+    CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request);
+
+    /** Finds the connection on which the replica's agent serves requests for its truncated messages. */
+    CompletionStage<Reply<ConnectionId>> locateTruncations(ReplicaRef replica);
+
     /** Commits a decision that changes nothing, to find out how long it takes. */
     CompletionStage<Reply<Boolean>> commitNothing();
 
@@ -122,6 +133,21 @@ public interface ControllerService {
             this(group, id, address, "", false, connection);
         }
     }
+
+    /**
+     * @param group empty: all groups
+     * @param durationMs 0: resume
+     */
+    record PauseElections(Optional<GroupKey> group, long durationMs, String by, String reason) {}
+
+    /** @param pause empty after a resume */
+    record Paused(Optional<ElectionPause> pause, boolean changed) {}
+
+    /** @param replica and {@code id}: empty for any */
+    record DismissLosses(GroupRef group, Optional<BrokerId> replica, String id) {}
+
+    /** A replica as a request names it. */
+    record ReplicaRef(GroupRef group, BrokerId id) {}
 
     /** @param masterEpoch under which it was master */
     record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch) {}
@@ -221,8 +247,7 @@ public interface ControllerService {
                 return group.filter(key::equals).isPresent()
                         && id.filter(replica.id()::equals).isPresent();
             }
-            int port = replica.address().lastIndexOf(':');
-            return port > 0 && replica.address().substring(0, port).equalsIgnoreCase(machine);
+            return replica.host().equalsIgnoreCase(machine);
         }
 
         /** The replicas that the request names, in words. */

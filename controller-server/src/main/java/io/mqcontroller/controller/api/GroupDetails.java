@@ -1,9 +1,11 @@
 package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param leaseLeftMs for how long no other master is elected, because the master may be taking writes under its lease
  * @param trouble what is in the way of an election, if the group needs one; else empty
  * @param problem the worst that is wrong with it
+ * @param pause of this group or of all groups
  */
 public record GroupDetails(
         BrokerGroup group,
@@ -22,12 +25,27 @@ public record GroupDetails(
         boolean leaseGivenBack,
         Explanation trouble,
         List<OfReplica> replicas,
-        Optional<GroupProblem> problem) {
+        Optional<GroupProblem> problem,
+        Optional<ElectionPause> pause,
+        List<Survival> survives,
+        Flapping flapping) {
+    /** Details without verdicts, of a group that does not flap. */
+    public GroupDetails(
+            BrokerGroup group,
+            long leaseLeftMs,
+            boolean leaseGivenBack,
+            Explanation trouble,
+            List<OfReplica> replicas,
+            Optional<GroupProblem> problem) {
+        this(group, leaseLeftMs, leaseGivenBack, trouble, replicas, problem, group.pause(), List.of(), Flapping.NONE);
+    }
+
     public GroupDetails {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(trouble, "trouble");
         Objects.requireNonNull(problem, "problem");
         replicas = List.copyOf(replicas);
+        survives = List.copyOf(survives);
     }
 
     /** One page of groups, in order. */
@@ -50,6 +68,8 @@ public record GroupDetails(
      * @param rejectedCopies addresses of other brokers that run with its identity
      * @param unfit why its agent reports it unfit, or ""
      * @param lacksBacklog whether its log begins after unconsumed messages that another member has
+     * @param zone as its agent reported last, also if it is down; or ""
+     * @param registeredMs since the first registration of its running process; 0: not known
      */
     public record OfReplica(
             Replica replica,
@@ -65,7 +85,9 @@ public record GroupDetails(
             SlaveLag lag,
             List<String> rejectedCopies,
             String unfit,
-            boolean lacksBacklog) {
+            boolean lacksBacklog,
+            String zone,
+            long registeredMs) {
         public OfReplica {
             Objects.requireNonNull(replica, "replica");
             Objects.requireNonNull(report, "report");

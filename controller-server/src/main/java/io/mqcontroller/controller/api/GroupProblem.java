@@ -2,10 +2,12 @@ package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.LivenessView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What is wrong with a group, by the worst of its reasons.
@@ -13,8 +15,17 @@ import java.util.Objects;
  * @param live liveness of its replicas when that was found; empty if that is not known
  * @param replicas that are at fault, if single ones are
  * @param sinceMs since when the group has had this effect, by the loop's clock
+ * @param pause of this group or of all groups
+ * @param hidden the worst problem of the replicas, if a loss or a pause takes precedence over it
  */
-public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, List<BrokerId> replicas, long sinceMs) {
+public record GroupProblem(
+        BrokerGroup group,
+        LivenessView live,
+        Reason reason,
+        List<BrokerId> replicas,
+        long sinceMs,
+        Optional<ElectionPause> pause,
+        Optional<GroupProblem> hidden) {
     public GroupProblem {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(live, "live");
@@ -24,7 +35,17 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
 
     /** The same problem, with the liveness of the group's replicas. */
     public GroupProblem with(LivenessView known) {
-        return new GroupProblem(group, known, reason, replicas, sinceMs);
+        return new GroupProblem(group, known, reason, replicas, sinceMs, pause, hidden);
+    }
+
+    /** The worst problem apart from losses and pauses. */
+    public Optional<GroupProblem> ofReplicas() {
+        return reason == Reason.MESSAGES_LOST || reason == Reason.ELECTIONS_PAUSED ? hidden : Optional.of(this);
+    }
+
+    /** The reason of {@link #ofReplicas}. */
+    public Optional<Reason> replicaReason() {
+        return ofReplicas().map(GroupProblem::reason);
     }
 
     /** How soon an operator must look at a problem. */
@@ -45,10 +66,12 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
     /** What a problem does to the users of a group; the worst first. */
     public enum Effect {
         NO_WRITES(Severity.CRITICAL),
+        LOST_MESSAGES(Severity.CRITICAL),
         NO_FIRST_MASTER(Severity.WARNING),
         DAMAGED_LOG(Severity.WARNING),
         NO_SUCCESSOR(Severity.WARNING),
         DUPLICATE_IDENTITY(Severity.WARNING),
+        NO_FAILOVER(Severity.WARNING),
         NOT_WHOLE(Severity.INFO);
 
         private final Severity severity;
@@ -66,10 +89,14 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
     public enum Reason {
         /** It had a master; none is alive, and no replica can be elected. */
         NO_MASTER(Effect.NO_WRITES),
+        /** Its master is gone, and automatic elections are paused. */
+        FAILOVER_PAUSED(Effect.NO_WRITES),
         /** Its master is gone, and another replica is about to be elected. */
         ELECTION_WAITS(Effect.NO_WRITES),
         /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
         MASTER_NOT_CONFIRMED(Effect.NO_WRITES),
+        /** It has an open loss of messages that may have been acknowledged. */
+        MESSAGES_LOST(Effect.LOST_MESSAGES),
         /** It has never had a master. */
         FIRST_ELECTION_WAITS(Effect.NO_FIRST_MASTER),
         /** The log of a replica holds damaged data. */
@@ -78,6 +105,8 @@ public record GroupProblem(BrokerGroup group, LivenessView live, Reason reason, 
         NO_OTHER_IN_SYNC(Effect.NO_SUCCESSOR),
         /** A second broker runs with the identity of a replica, and is rejected. */
         IDENTITY_CONFLICT(Effect.DUPLICATE_IDENTITY),
+        /** An operator has paused its automatic elections. */
+        ELECTIONS_PAUSED(Effect.NO_FAILOVER),
         /** It has a single replica. */
         ONE_REPLICA(Effect.NO_SUCCESSOR),
         /** A replica is dead, and others could take over. */

@@ -53,7 +53,7 @@ public final class ConfigImport {
         } else if (name.startsWith("jRaft")) {
             return "converted to controllerDLegerPeers and controllerDLegerSelfId";
         }
-        return RocketMqKeys.contains(name) ? "not used by this controller" : "unknown";
+        return RocketMqKeys.contains(name) ? "not used by this controller" + RocketMqKeys.advice(name) : "unknown";
     }
 
     private static ConfigFile read(Path file) throws InvalidConfigException {

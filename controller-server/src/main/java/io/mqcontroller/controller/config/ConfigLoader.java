@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Loads the configuration. Later sources in this list win: default, file, environment ({@code MQCONTROLLER_} and the
@@ -30,6 +31,7 @@ public final class ConfigLoader {
 
     private final List<String> mistakes = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
+    private boolean namesBroker;
     private final SortedMap<String, Value> values = new TreeMap<>();
 
     private ConfigLoader() {}
@@ -84,6 +86,9 @@ public final class ConfigLoader {
         loader.readEnvironment(environment, home);
         loader.readJavaOptions();
         loader.readChanges();
+        if (file.isPresent()) {
+            loader.rejectBrokerFile(file.get());
+        }
         loader.checkRequired();
         loader.giveEachOnOneMachineItsHttpPort();
         loader.checkRelations();
@@ -92,6 +97,14 @@ public final class ConfigLoader {
         }
         loader.fillInWhatFollows();
         return loader;
+    }
+
+    /** Replaces the list of missing and unknown keys with its cause. Some users keep both programs' keys in one file. */
+    private void rejectBrokerFile(Path file) throws InvalidConfigException {
+        if (namesBroker && !values.containsKey(Settings.PEERS.name())) {
+            throw new InvalidConfigException(List.of(file
+                    + ": this is a broker's file, not a controller's; check it with bin/mqbroker -c " + file + " -p"));
+        }
     }
 
     private void readDefaults(String home) {
@@ -118,6 +131,7 @@ public final class ConfigLoader {
             return false;
         }
         given.repeated().forEach(repeated -> mistakes.add(file + ": " + repeated));
+        namesBroker = given.values().containsKey("brokerName") || given.values().containsKey("enableControllerMode");
         List<String> ofRocketMq = new ArrayList<>();
         given.values().forEach((name, text) -> {
             Optional<Setting<?>> setting = Settings.namedInAnyCase(name);
@@ -137,7 +151,8 @@ public final class ConfigLoader {
         }
         if (!ofRocketMq.isEmpty()) {
             notices.add("event=config_keys_without_meaning keys=\"" + String.join(",", ofRocketMq)
-                    + "\" cause=\"these are RocketMQ settings that this controller does not use\"");
+                    + "\" cause=\"these are RocketMQ settings that this controller does not use"
+                    + ofRocketMq.stream().map(RocketMqKeys::advice).collect(Collectors.joining()) + "\"");
         }
         return true;
     }
@@ -384,6 +399,7 @@ public final class ConfigLoader {
                 values.get(Settings.PREFERRED_MASTER_HOLD),
                 values.get(Settings.FIRST_ELECTION_WAIT) * 1_000,
                 values.get(Settings.RESTART_ELECTION_WAIT) * 1_000,
+                values.get(Settings.FLAPPING_BACKOFF) * 1_000,
                 AccessSettings.of(values),
                 LogFormat.valueOf(values.get(Settings.LOG_FORMAT).toUpperCase(Locale.ROOT)));
     }

@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param preferredMasterHoldMs a better replica takes over when it could for so long; 0: never
  * @param firstElectionWaitMs while only one replica holds data, and that is from before controller mode
  * @param restartElectionWaitMs while all members that are back may have lost the end of their logs
+ * @param maxFlappingBackoffMs the longest extra wait for a late master
  * @param access who may do what
  * @param store folder of everything durable
  */
@@ -45,6 +46,7 @@ public record ControllerConfig(
         long preferredMasterHoldMs,
         long firstElectionWaitMs,
         long restartElectionWaitMs,
+        long maxFlappingBackoffMs,
         AccessSettings access,
         LogFormat logFormat) {
     public ControllerConfig {

@@ -145,7 +145,7 @@ public final class LiveConfig implements ConfigurationAccess {
             return refused(
                     Refused.Reason.UNKNOWN_KEY,
                     RocketMqKeys.contains(name)
-                            ? name + " is not used by this controller"
+                            ? name + " is not used by this controller" + RocketMqKeys.advice(name)
                             : name + " is not a key; did you mean " + Settings.nearest(name) + "?");
         }
         Setting<?> setting = known.get();

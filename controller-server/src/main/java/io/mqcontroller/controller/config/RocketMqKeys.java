@@ -25,6 +25,11 @@ public final class RocketMqKeys {
         return ALL.contains(name);
     }
 
+    /** Advice to append for a key whose purpose has another means here; else "". */
+    static String advice(String name) {
+        return name.equals("electMasterMaxRetryCount") ? "; to stop automatic elections, run mqctl pause" : "";
+    }
+
     private static Set<String> load() {
         try (InputStream in = RocketMqKeys.class.getResourceAsStream(RESOURCE)) {
             return Set.of(new String(in.readAllBytes(), StandardCharsets.US_ASCII).split("\n"));

@@ -172,6 +172,11 @@ final class Settings {
             "20",
             "How long an election waits for the rest of the SyncStateSet when all restarted members may have"
                     + " lost unflushed messages.");
+    static final Setting<Long> FLAPPING_BACKOFF = fixed(
+            "flappingBackoffMaxSeconds",
+            ValueType.number(0, 300, "s"),
+            "16",
+            "The longest extra wait for a late master after repeated elections in its group; 0: none.");
     static final Setting<List<String>> ONE_REPLICA = changeable(
             "groupsWithOneReplica",
             ValueType.words(),
@@ -212,6 +217,7 @@ final class Settings {
             PREFERRED_MASTER_HOLD,
             FIRST_ELECTION_WAIT,
             RESTART_ELECTION_WAIT,
+            FLAPPING_BACKOFF,
             ONE_REPLICA,
             BLACK_LIST,
             LOG_FORMAT);

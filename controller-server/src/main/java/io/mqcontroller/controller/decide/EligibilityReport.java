@@ -83,7 +83,7 @@ public final class EligibilityReport {
                                 ? "; restart it on its complete store"
                                 : "; start a member that has all acknowledged messages (" + lives(awaited, live) + ")")
                         + ", or accept the loss of the missing messages: mqctl group elect " + group.key()
-                        + " --to ID --may-lose --yes",
+                        + " --unclean --yes",
                 "lost",
                 SyncStateSet.describe(lost),
                 "group",
@@ -216,6 +216,7 @@ public final class EligibilityReport {
         }
         return report.silentMs() < 0
                 ? "no heartbeat received yet"
-                : "no heartbeat for " + report.silentMs() / 1000 + " s";
+                : "no heartbeat for "
+                        + (report.silentMs() < 1000 ? report.silentMs() + " ms" : report.silentMs() / 1000 + " s");
     }
 }

@@ -60,6 +60,8 @@ public final class RestoreMetadata {
                         SyncStateSet.EMPTY.members(),
                         ElectMaster.setEpochAfterLoss(old.syncStateSet().epoch(), masterEpoch)),
                 AckRule.WEAKER,
+                Optional.empty(),
+                old.losses(),
                 Optional.empty());
     }
 

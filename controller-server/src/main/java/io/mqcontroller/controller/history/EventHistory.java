@@ -1,18 +1,35 @@
 package io.mqcontroller.controller.history;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
-import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.Iterator;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import io.mqcontroller.controller.history.HistoryEvent.Kind;
+import io.mqcontroller.controller.state.GroupKey;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/** Bounded list of the newest events that this controller has seen since it started, with the time of day. Any thread. */
-public final class EventHistory {
+/**
+ * Keeps the newest events that this controller has seen, with the time of day. Changes of SyncStateSets can be frequent, so they
+ * displace other events from only half of the capacity. Any thread.
+ */
+public final class EventHistory implements HistorySink {
+    private static final Comparator<HistoryEvent> LOG_ORDER = Comparator.comparingLong(HistoryEvent::term)
+            .thenComparingLong(HistoryEvent::index)
+            .thenComparingInt(HistoryEvent::ordinal);
+
     private final int capacity;
     private final LongSupplier wallMs;
-    private final Deque<Seen> events = new ArrayDeque<>();
+    private final Deque<Slot> setChanges = new ArrayDeque<>();
+    private final Deque<Slot> others = new ArrayDeque<>();
+    private Optional<HistoryEvent> lastRestoredRecord = Optional.empty();
+    private long lastRestoredTerm = -1;
+    private long lastRestoredMembersIndex = -1;
     private long count;
+    private long amendments;
     private volatile Runnable listener = () -> {};
 
     /** @param wallMs clock for the time of day, for display only */
@@ -21,7 +38,7 @@ public final class EventHistory {
         this.wallMs = wallMs;
     }
 
-    /** @param atWallMs when this controller saw the event; 0 if it is older than this process */
+    /** @param atWallMs when this controller saw the event; 0 if that is not known */
     public record Seen(HistoryEvent event, long atWallMs) {}
 
     /**
@@ -34,21 +51,95 @@ public final class EventHistory {
         }
     }
 
-    /** Adds an event. */
+    private static final class Slot {
+        final long number;
+        Seen seen;
+
+        Slot(long number, Seen seen) {
+            this.number = number;
+            this.seen = seen;
+        }
+    }
+
+    /** Takes in the events from before a restart. Call it before the Raft log is replayed, which then does not repeat them. */
+    public synchronized void restore(List<Seen> saved) {
+        for (Seen seen : saved) {
+            keep(seen);
+            HistoryEvent event = seen.event();
+            if (event.kind().isOfRecord()) {
+                lastRestoredRecord = Optional.of(event);
+            } else if (event.kind() == Kind.LEADER_CHANGED) {
+                lastRestoredTerm = event.term();
+            } else if (event.kind() == Kind.MEMBERS_CHANGED) {
+                lastRestoredMembersIndex = event.index();
+            }
+        }
+    }
+
+    @Override
     public void add(HistoryEvent event) {
         synchronized (this) {
-            if (events.size() == capacity) {
-                events.removeFirst();
+            if (wasRestored(event)) {
+                return;
             }
-            events.addLast(new Seen(event, event.replayed() ? 0 : wallMs.getAsLong()));
-            count++;
+            keep(new Seen(event, event.replayed() ? 0 : wallMs.getAsLong()));
         }
         listener.run();
     }
 
+    private boolean wasRestored(HistoryEvent event) {
+        return switch (event.kind()) {
+            case LEADER_CHANGED -> event.term() == lastRestoredTerm;
+            case MEMBERS_CHANGED -> event.index() <= lastRestoredMembersIndex;
+            default ->
+                event.kind().isOfRecord()
+                        && lastRestoredRecord.isPresent()
+                        && LOG_ORDER.compare(event, lastRestoredRecord.get()) <= 0;
+        };
+    }
+
+    private void keep(Seen seen) {
+        (seen.event().kind() == Kind.SYNC_STATE_SET_CHANGED ? setChanges : others).addLast(new Slot(count++, seen));
+        if (setChanges.size() + others.size() > capacity) {
+            (setChanges.size() > others.size() ? setChanges : others).removeFirst();
+        }
+    }
+
+    @Override
+    public void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {
+        if (amend(group, masterEpoch, pausedMs)) {
+            listener.run();
+        }
+    }
+
+    private synchronized boolean amend(GroupKey group, int masterEpoch, long pausedMs) {
+        for (Iterator<Slot> newestFirst = others.descendingIterator(); newestFirst.hasNext(); ) {
+            Slot slot = newestFirst.next();
+            HistoryEvent event = slot.seen.event();
+            if (event.kind() == Kind.MASTER_CHANGED
+                    && event.after().masterEpoch() == masterEpoch
+                    && group.equals(event.group().orElse(null))) {
+                slot.seen = new Seen(event.withWritesPaused(OptionalLong.of(pausedMs)), slot.seen.atWallMs());
+                amendments++;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** How often an event was completed after it was added. */
+    public synchronized long amendments() {
+        return amendments;
+    }
+
+    /** A number that grows with every change. */
+    public synchronized long revision() {
+        return count + amendments;
+    }
+
     /** All events, the oldest first. */
-    public synchronized List<Seen> all() {
-        return List.copyOf(events);
+    public List<Seen> all() {
+        return after(0, capacity).events();
     }
 
     /**
@@ -57,16 +148,15 @@ public final class EventHistory {
      * @param limit of events; if there are more, the newest are returned
      */
     public synchronized Newest after(long seen, int limit) {
-        long wanted = Math.min(Math.min(limit, events.size()), count - seen);
-        List<Seen> newest = new ArrayList<>();
-        Iterator<Seen> newestFirst = events.descendingIterator();
-        while (newest.size() < wanted) {
-            newest.add(0, newestFirst.next());
-        }
-        return new Newest(newest, count);
+        List<Seen> newer = Stream.concat(setChanges.stream(), others.stream())
+                .filter(slot -> slot.number >= seen)
+                .sorted(Comparator.comparingLong(slot -> slot.number))
+                .map(slot -> slot.seen)
+                .toList();
+        return new Newest(newer.subList(Math.max(0, newer.size() - limit), newer.size()), count);
     }
 
-    /** Has {@code action} run after each event, on the thread that adds it: it must return at once, and not throw. */
+    /** Has {@code action} run after each change, on the thread that makes it: it must return at once, and not throw. */
     public void whenAdded(Runnable action) {
         listener = action;
     }

@@ -47,13 +47,23 @@ public record HistoryEvent(
         GROUP_REMOVED,
         REPLICA_DRAINED,
         REPLICA_UNDRAINED,
+        MESSAGES_LOST,
+        LOSS_RESOLVED,
+        TAIL_TRUNCATED,
+        ELECTIONS_PAUSED,
+        ELECTIONS_RESUMED,
         /** The controllers' own cluster has other members. */
         MEMBERS_CHANGED,
         /** This and the following kinds are known only to the controller that was asked. */
         CONFIG_CHANGED,
         CONTROLLER_DRAINED,
         CONTROLLER_UNDRAINED,
-        OPERATOR_ASKED
+        OPERATOR_ASKED;
+
+        /** Whether the event comes from a record, so that a replay of the Raft log repeats it. */
+        boolean isOfRecord() {
+            return this != LEADER_CHANGED && compareTo(MEMBERS_CHANGED) < 0;
+        }
     }
 
     /** Roles in a group. */
@@ -104,8 +114,16 @@ public record HistoryEvent(
      *
      * @param inputs data of each replica on which it was decided
      * @param durationMs from the moment in which the leader found the election necessary until it was committed
+     * @param detectionMs from the old master's last heartbeat until that moment
+     * @param writesPausedMs from the old master's last report that it accepts writes until the new master's first
      */
-    public record Decided(List<String> inputs, OptionalLong durationMs) {
+    public record Decided(
+            List<String> inputs, OptionalLong durationMs, OptionalLong detectionMs, OptionalLong writesPausedMs) {
+        /** A decision that replaced no master. */
+        public Decided(List<String> inputs, OptionalLong durationMs) {
+            this(inputs, durationMs, OptionalLong.empty(), OptionalLong.empty());
+        }
+
         public Decided {
             inputs = List.copyOf(inputs);
         }
@@ -145,5 +163,23 @@ public record HistoryEvent(
                 Optional.empty(),
                 replayed,
                 Optional.of(operation));
+    }
+
+    /** This election with the length of its pause in writes. */
+    HistoryEvent withWritesPaused(OptionalLong ms) {
+        return new HistoryEvent(
+                kind,
+                index,
+                ordinal,
+                term,
+                group,
+                before,
+                after,
+                cause,
+                unclean,
+                decision.map(known -> new Decided(known.inputs(), known.durationMs(), known.detectionMs(), ms)),
+                leader,
+                replayed,
+                operation);
     }
 }

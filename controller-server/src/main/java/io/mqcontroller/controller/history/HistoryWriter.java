@@ -81,7 +81,7 @@ public final class HistoryWriter {
      * @param replayed the batch was read back from this member's own log
      * @param causes of elections that this leader decided
      */
-    public void committed(DecisionLog.Effect effect, boolean replayed, ElectionCauses causes, long nowMs) {
+    public void committed(DecisionLog.Effect effect, boolean replayed, ElectionCauses causes, long nowMs, long wallMs) {
         lastIndex = effect.index();
         Batch batch = new Batch(effect);
         boolean drainsTogether =
@@ -97,10 +97,22 @@ public final class HistoryWriter {
                 }
                 continue;
             }
-            batch.changeBy(record)
+            batch.changeBy(record, notedCause(effect.records(), place + 1))
                     .filter(this::isNews)
                     .ifPresent(change -> tell(effect, place, change, replayed, causes, nowMs));
         }
+        new LossAndPauseEvents(effect, replayed, wallMs, history).write();
+    }
+
+    private static Optional<EventCause> notedCause(List<MetadataRecord> records, int place) {
+        if (place < records.size() && records.get(place) instanceof MetadataRecord.CauseNoted noted) {
+            return Optional.of(EventCause.of(
+                    switch (noted.cause()) {
+                        case MASTER_LOST_ROLE -> Code.MASTER_LOST_ROLE;
+                        case SLAVE_DOWN -> Code.SLAVE_DOWN;
+                    }));
+        }
+        return Optional.empty();
     }
 
     private boolean isNews(Change change) {
@@ -144,8 +156,7 @@ public final class HistoryWriter {
         if (effect.own()) {
             decided = Optional.of(
                     change.kind() == Kind.MASTER_CHANGED
-                            ? causes.committed(
-                                    change.group(), change.after().master().isPresent(), nowMs)
+                            ? causes.committed(change.group(), change.after().masterEpoch(), nowMs)
                             : new Decided(List.of(), OptionalLong.empty()));
         }
         history.accept(new HistoryEvent(
@@ -180,10 +191,10 @@ public final class HistoryWriter {
             }
         }
 
-        Optional<Change> changeBy(MetadataRecord record) {
+        Optional<Change> changeBy(MetadataRecord record, Optional<EventCause> noted) {
             if (record instanceof MetadataRecord.MasterChanged changed) {
                 Roles after = new Roles(changed.master(), changed.masterEpoch(), changed.syncStateSet());
-                EventCause cause = EventCause.of(changed.reason());
+                EventCause cause = noted.orElse(EventCause.of(changed.reason()));
                 Roles before = replace(changed.group(), after);
                 return Optional.of(
                         new Change(Kind.MASTER_CHANGED, changed.group(), before, after, cause, changed.unclean()));
@@ -192,7 +203,11 @@ public final class HistoryWriter {
                 Roles after = new Roles(roles.master(), roles.masterEpoch(), changed.syncStateSet());
                 Roles before = replace(changed.group(), after);
                 return Optional.of(new Change(
-                        Kind.SYNC_STATE_SET_CHANGED, changed.group(), before, after, causeOf(changed, before)));
+                        Kind.SYNC_STATE_SET_CHANGED,
+                        changed.group(),
+                        before,
+                        after,
+                        noted.orElse(causeOf(changed, before))));
             } else if (record instanceof MetadataRecord.ReplicasRemoved removed) {
                 Roles roles = rolesOf(removed.group());
                 EventCause cause = new EventCause(Code.REPLICAS_REMOVED, SyncStateSet.describe(removed.ids()));

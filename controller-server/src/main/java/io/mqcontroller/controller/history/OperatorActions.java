@@ -8,8 +8,10 @@ import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.history.HistoryEvent.Operation;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftStatus;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -92,6 +94,34 @@ public final class OperatorActions {
         });
     }
 
+    /** Notes a pause or a resume of automatic elections. */
+    public CompletionStage<Reply<ControllerService.Paused>> paused(
+            CompletionStage<Reply<ControllerService.Paused>> pause, ControllerService.PauseElections asked) {
+        return noted(pause, done -> {
+            if (done.changed()) {
+                tell(asked.group(), asked.durationMs() == 0 ? "resume elections" : "pause elections", asked.by());
+            }
+        });
+    }
+
+    /** Notes the dismissal of losses. */
+    public CompletionStage<Reply<List<MessageLoss>>> dismissed(
+            CompletionStage<Reply<List<MessageLoss>>> dismissal, GroupKey group, String by) {
+        return noted(
+                dismissal,
+                losses -> losses.forEach(loss ->
+                        tell(Optional.of(group), "dismiss loss " + loss.id() + " of replica " + loss.replica(), by)));
+    }
+
+    /** Notes a request for truncated messages. Every page goes to the audit log, and only the first also to the history. */
+    public void relayed(GroupKey group, String what, boolean firstPage, String by) {
+        if (firstPage) {
+            tell(Optional.of(group), what, by);
+        } else {
+            audit(Kind.OPERATOR_ASKED, by, Optional.of(group), what + ", continued");
+        }
+    }
+
     /** Notes an operation that concerns no group. */
     public void asked(String what, String by) {
         tell(Optional.empty(), what, by);
@@ -124,12 +154,7 @@ public final class OperatorActions {
         RaftStatus now = status.get();
         // Java writes addresses as {@code host/address:port}.
         String address = by.indexOf(' ') < 0 ? by.substring(by.lastIndexOf('/') + 1) : by;
-        AUDIT.info(
-                "event=audit kind={} by=\"{}\" group=\"{}\" what=\"{}\"",
-                kind,
-                address,
-                group.map(GroupKey::toString).orElse(""),
-                change.map(ConfigChange::toString).orElse(what));
+        audit(kind, address, group, change.map(ConfigChange::toString).orElse(what));
         history.add(HistoryEvent.of(
                 kind,
                 now.appliedIndex(),
@@ -138,5 +163,14 @@ public final class OperatorActions {
                 group,
                 false,
                 new Operation(what, Optional.empty(), Optional.of(self), address, change)));
+    }
+
+    private static void audit(Kind kind, String by, Optional<GroupKey> group, String what) {
+        AUDIT.info(
+                "event=audit kind={} by=\"{}\" group=\"{}\" what=\"{}\"",
+                kind,
+                by,
+                group.map(GroupKey::toString).orElse(""),
+                what);
     }
 }

@@ -11,6 +11,8 @@ import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.Truncations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +39,9 @@ public final class AgentStatuses {
         private String cutOff = "";
         private BrokerRelease release = BrokerRelease.UNKNOWN;
         private boolean knowsHandOver;
+        private Optional<Truncations> truncations = Optional.empty();
+        private Optional<Durability> durability = Optional.empty();
+        private long registeredMs;
         private String unfit = "";
 
         private void take(AgentHeartbeat heartbeat) {
@@ -51,6 +56,9 @@ public final class AgentStatuses {
             log = newer(log, status.log());
             cutOff = newer(cutOff, status.cutOff());
             release = newer(release, status.release());
+            truncations = newer(truncations, status.truncations());
+            durability = newer(durability, status.durability());
+            registeredMs = heartbeat.registeredMs();
             knowsHandOver = heartbeat.handOver().known();
             unfit = newer(unfit, heartbeat.unfit());
         }
@@ -61,11 +69,13 @@ public final class AgentStatuses {
         }
 
         private AgentStatus status() {
-            return new AgentStatus(leaseRemainingMs, fencings, slaves, zone, log, cutOff, release);
+            return new AgentStatus(
+                    leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, truncations, durability);
         }
     }
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
+    private final Map<ReplicaKey, String> zonesOfDead = new HashMap<>();
 
     /** Takes a heartbeat in; returns how often the agent has fenced its broker since the one before. */
     public long take(ReplicaKey key, AgentHeartbeat heartbeat) {
@@ -74,6 +84,7 @@ public final class AgentStatuses {
         if (said == null) {
             said = new Said();
             agents.put(key, said);
+            zonesOfDead.remove(key);
             said.take(heartbeat);
             return 0;
         }
@@ -117,7 +128,26 @@ public final class AgentStatuses {
                         .findFirst();
     }
 
+    /** The zone that the replica's agent reported last, also if it has died since; or "". */
+    public String zoneOf(ReplicaKey key) {
+        Said said = agents.get(key);
+        return said == null ? zonesOfDead.getOrDefault(key, "") : said.zone;
+    }
+
+    /** For how long the replica's process had been registered at its newest heartbeat; 0: not known. */
+    public long registeredMs(ReplicaKey key) {
+        Said said = agents.get(key);
+        return said == null ? 0 : said.registeredMs;
+    }
+
+    /** Forgets a replica that was removed. */
+    public void forget(ReplicaKey key) {
+        agents.remove(key);
+        zonesOfDead.remove(key);
+    }
+
     public void clear() {
+        zonesOfDead.clear();
         agents.clear();
     }
 
@@ -127,7 +157,14 @@ public final class AgentStatuses {
      * @param slaves of all groups
      */
     public AgentsView view(ReplicaLiveness liveness, List<SlaveView> slaves) {
-        agents.keySet().removeIf(key -> !liveness.isAlive(key.group(), key.id()));
+        agents.entrySet().removeIf(agent -> {
+            boolean dead =
+                    !liveness.isAlive(agent.getKey().group(), agent.getKey().id());
+            if (dead && !agent.getValue().zone.isEmpty()) {
+                zonesOfDead.put(agent.getKey(), agent.getValue().zone);
+            }
+            return dead;
+        });
         int[] roles = new int[AgentRole.values().length];
         long shortestLeaseMs = -1;
         List<LogView> alarmingLogs = new ArrayList<>();

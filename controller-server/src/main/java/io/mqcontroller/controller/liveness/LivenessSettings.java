@@ -11,6 +11,7 @@ package io.mqcontroller.controller.liveness;
  * @param maxReplicas in the table, registered or not, so that unknown brokers can't fill the memory
  * @param restartWaitMs from the first heartbeat of a restarted replica, for how long an election waits for members with a
  *     longer log
+ * @param maxFlappingBackoffMs how much longer than its timeout a late master of a flapping group is waited for, at most
  */
 public record LivenessSettings(
         long connectionLossGraceMs,
@@ -19,13 +20,21 @@ public record LivenessSettings(
         long maxTimeoutMs,
         long introductionGraceMs,
         int maxReplicas,
-        long restartWaitMs) {
+        long restartWaitMs,
+        long maxFlappingBackoffMs) {
     public static final LivenessSettings DEFAULT =
-            new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 200_000, 20_000);
+            new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 200_000, 20_000, 16_000);
 
     public LivenessSettings withConnectionLossGraceMs(long graceMs) {
         return new LivenessSettings(
-                graceMs, defaultTimeoutMs, minTimeoutMs, maxTimeoutMs, introductionGraceMs, maxReplicas, restartWaitMs);
+                graceMs,
+                defaultTimeoutMs,
+                minTimeoutMs,
+                maxTimeoutMs,
+                introductionGraceMs,
+                maxReplicas,
+                restartWaitMs,
+                maxFlappingBackoffMs);
     }
 
     public LivenessSettings withRestartWaitMs(long waitMs) {
@@ -36,6 +45,19 @@ public record LivenessSettings(
                 maxTimeoutMs,
                 introductionGraceMs,
                 maxReplicas,
-                waitMs);
+                waitMs,
+                maxFlappingBackoffMs);
+    }
+
+    public LivenessSettings withMaxFlappingBackoffMs(long backoffMs) {
+        return new LivenessSettings(
+                connectionLossGraceMs,
+                defaultTimeoutMs,
+                minTimeoutMs,
+                maxTimeoutMs,
+                introductionGraceMs,
+                maxReplicas,
+                restartWaitMs,
+                backoffMs);
     }
 }

@@ -1,15 +1,19 @@
 package io.mqcontroller.controller.liveness;
 
+import java.util.function.LongSupplier;
+
 /**
  * Monotonic clock of the controller loop that leaves out the time in which the loop did not run: a controller that was
  * frozen did not hear its brokers, and must not count that as their silence.
  */
 public final class LoopClock {
     private final long stallMs;
+    private final LongSupplier wallMs;
     private long lastMs = Long.MIN_VALUE;
     private long lostMs;
 
-    public LoopClock(long stallMs) {
+    public LoopClock(long stallMs, LongSupplier wallMs) {
+        this.wallMs = wallMs;
         this.stallMs = stallMs;
     }
 
@@ -22,6 +26,11 @@ public final class LoopClock {
         }
         lostMs += gapMs - stallMs;
         return true;
+    }
+
+    /** The time of day, for what operators read and for the expiry of pauses. */
+    public long wallMs() {
+        return wallMs.getAsLong();
     }
 
     public long nowMs() {

@@ -286,6 +286,16 @@ public final class ReplicaLiveness {
         return life != null && life.alive;
     }
 
+    /**
+     * The deadline that a replica has missed, if silence is the only sign of its death: its connection is open, or a new leader
+     * has not heard of it yet.
+     */
+    public OptionalLong lateSinceMs(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        boolean late = life != null && !life.alive && (life.presumed || life.pathThrough(self) != null);
+        return late ? OptionalLong.of(life.deadlineMs) : OptionalLong.empty();
+    }
+
     /** Whether the replica has a connection to any controller that was not seen to close, alive or not. */
     public boolean hasConnection(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());
@@ -326,10 +336,12 @@ public final class ReplicaLiveness {
      */
     public void missed(ReplicaKey key, long nowMs) {
         ReplicaLife life = find(key.group(), key.id());
-        if (life != null && life.alive && life.presumed && life.paths.isEmpty()) {
+        if (life != null && life.presumed && life.paths.isEmpty()) {
             life.presumed = false;
-            life.deadlineMs = Math.min(life.deadlineMs, nowMs + settings.connectionLossGraceMs());
-            deadlines.ensureQueued(life);
+            if (life.alive) {
+                life.deadlineMs = Math.min(life.deadlineMs, nowMs + settings.connectionLossGraceMs());
+                deadlines.ensureQueued(life);
+            }
         }
     }
 

@@ -18,12 +18,14 @@ import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.mastership.LeaseGrants;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
+import io.mqcontroller.controller.mastership.Losses;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.RecordCorrections;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
@@ -42,6 +44,8 @@ final class AgentHeartbeats {
     private final ReplicaLiveness liveness;
     private final HeartbeatIntake intake;
     private final MasterLeases leases;
+    private final Losses losses;
+    private final Elections elections;
     private final LeaseGrants grants;
     private final ControllerObserver observer;
     private final AgentStatuses statuses;
@@ -58,6 +62,7 @@ final class AgentHeartbeats {
             HeartbeatIntake intake,
             Elections elections,
             MasterLeases leases,
+            Losses losses,
             AgentStatuses statuses,
             SwitchOvers switchOvers,
             DamagedMasters damagedMasters,
@@ -70,6 +75,8 @@ final class AgentHeartbeats {
         this.liveness = liveness;
         this.intake = intake;
         this.leases = leases;
+        this.losses = losses;
+        this.elections = elections;
         grants = new LeaseGrants(clock, log, elections, leases, observer);
         this.statuses = statuses;
         this.switchOvers = switchOvers;
@@ -91,11 +98,22 @@ final class AgentHeartbeats {
         corrections.check(heartbeat, log.group(heartbeat.group()).orElseThrow());
         BrokerGroup group = log.group(heartbeat.group()).orElseThrow();
         grants.noteResignation(heartbeat, group);
-        damagedMasters.look(heartbeat, group);
+        heartbeat.status().truncations().ifPresent(report -> losses.reported(group, heartbeat.id(), report));
+        if (!elections.isPaused(group)) {
+            damagedMasters.look(heartbeat, group);
+        }
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
         if (granted.isPresent() && !heartbeat.known().writesBlocked()) {
             switchOvers.onWritable(group);
+            int required = heartbeat
+                    .status()
+                    .durability()
+                    .map(Durability::minInSyncReplicas)
+                    .orElse(1);
+            if (group.syncStateSet().members().size() >= required) {
+                elections.onWritable(group, clock.nowMs());
+            }
         }
         log.confirm(
                 answer,

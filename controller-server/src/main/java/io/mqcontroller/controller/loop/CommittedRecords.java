@@ -2,11 +2,13 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.history.HistoryWriter;
+import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Drains;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.MasterLeases;
@@ -37,6 +39,8 @@ final class CommittedRecords {
     private final Elections elections;
     private final SwitchOvers switchOvers;
     private final LogMarks marks;
+    private final FlappingBrake brake;
+    private final AgentStatuses agents;
     private final Drains drains;
     private final LogContradictions logs;
     private final SlaveLags lags;
@@ -56,6 +60,8 @@ final class CommittedRecords {
             Elections elections,
             SwitchOvers switchOvers,
             LogMarks marks,
+            FlappingBrake brake,
+            AgentStatuses agents,
             Drains drains,
             LogContradictions logs,
             SlaveLags lags,
@@ -70,6 +76,8 @@ final class CommittedRecords {
         this.elections = elections;
         this.switchOvers = switchOvers;
         this.marks = marks;
+        this.brake = brake;
+        this.agents = agents;
         this.drains = drains;
         this.logs = logs;
         this.lags = lags;
@@ -97,9 +105,10 @@ final class CommittedRecords {
             recentStates.add(effect.index(), effect.after(), effect.records().size());
             // Entries before the first leader is known are this member's own log, read back after a start.
             boolean readBack = !effect.own() && !knowsLeader;
-            history.committed(effect, readBack, elections.causes(), clock.nowMs());
+            history.committed(effect, readBack, elections.causes(), clock.nowMs(), clock.wallMs());
             if (!readBack) {
                 effect.records().forEach(CommittedRecords::report);
+                effect.records().forEach(record -> brake.onCommitted(record, effect.before()));
             }
             effect.records().forEach(record -> compareLogs(record, effect.before()));
             effect.records().forEach(record -> onEffect(record, effect.own()));
@@ -172,6 +181,7 @@ final class CommittedRecords {
     private void forgetReplica(ReplicaKey key) {
         liveness.forget(key);
         marks.forget(key);
+        agents.forget(key);
     }
 
     private void onMasterChanged(MetadataRecord.MasterChanged changed, boolean own) {

@@ -7,7 +7,8 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.decide.ElectionPolicy;
-import io.mqcontroller.controller.history.HistoryEvent;
+import io.mqcontroller.controller.history.ElectionCauses;
+import io.mqcontroller.controller.history.HistorySink;
 import io.mqcontroller.controller.history.HistoryWriter;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
@@ -17,15 +18,18 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.DamagedMasters;
 import io.mqcontroller.controller.mastership.Drains;
+import io.mqcontroller.controller.mastership.ElectionPauses;
 import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
+import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.LogMarks;
+import io.mqcontroller.controller.mastership.Losses;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.PreferredMasters;
 import io.mqcontroller.controller.mastership.RecordCorrections;
@@ -52,6 +56,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +77,7 @@ public final class ControllerCore {
     /** Capability of controllers that can read {@link MetadataRecord.ReplicaLogParted}; others stop at it. */
     public static final String KNOWS_PARTED_LOGS = "records-6";
 
-    /** Capability of controllers that can read {@link MetadataRecord.ReplicaLogMarked} and promotions; others stop at them. */
+    /** Capability of controllers that can read log marks, promotions, losses and pauses; others stop at them. */
     public static final String KNOWS_LOG_MARKS = "records-7";
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
@@ -116,6 +121,7 @@ public final class ControllerCore {
     /**
      * @param policy for choosing masters, until {@link ControllerEvent.PolicyChanged}
      * @param history receives the events for operators; must return at once, and not throw
+     * @param wallMs clock for the time of day
      */
     public ControllerCore(
             ControllerSettings settings,
@@ -123,28 +129,43 @@ public final class ControllerCore {
             ElectionPolicy policy,
             RoleNotifier notifier,
             ControllerObserver observer,
-            Consumer<HistoryEvent> history) {
+            HistorySink history,
+            LongSupplier wallMs) {
         this.settings = settings;
         this.consensus = consensus;
         this.observer = observer;
-        clock = new LoopClock(settings.stallMs());
+        clock = new LoopClock(settings.stallMs(), wallMs);
         log = new DecisionLog(consensus, observer, settings.maxInflightProposals(), settings.maxBatchRecords());
         liveness = new ReplicaLiveness(consensus.self(), settings.liveness());
         lags = new SlaveLags(liveness, agents);
         leases = new MasterLeases(settings.lease(), clock, log, () -> consensus.allKnow(KNOWS_ACK_RULE));
         LogMarks marks = new LogMarks(clock, log, liveness, () -> consensus.allKnow(KNOWS_LOG_MARKS));
-        elections = new Elections(settings, clock, log, liveness, leases, marks, policy, observer);
+        Losses losses = new Losses(clock, log, marks);
+        FlappingBrake brake = new FlappingBrake(clock, settings.liveness().maxFlappingBackoffMs());
+        elections = new Elections(
+                settings,
+                clock,
+                log,
+                liveness,
+                leases,
+                marks,
+                losses,
+                brake,
+                new ElectionCauses(history),
+                policy,
+                observer);
+        ElectionPauses pauses = new ElectionPauses(clock, log, marks, elections);
         IdentityConflicts identities = new IdentityConflicts(clock, log, liveness, leases);
         RecordCorrections corrections = new RecordCorrections(clock, log, liveness, elections, leases);
-        problems = new GroupProblemFinder(liveness, agents, identities, log::isLeading);
+        problems = new GroupProblemFinder(liveness, agents, identities, brake, log);
         view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
-        drains = new Drains(clock, log, switchOvers, observer);
+        drains = new Drains(clock, log, marks, switchOvers, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
         SyncStateSets syncStateSets =
                 new SyncStateSets(settings, clock, log, liveness, elections, logs, marks, observer);
-        heartbeats =
-                new HeartbeatIntake(clock, log, liveness, elections, marks, syncStateSets, lags, identities, observer);
+        heartbeats = new HeartbeatIntake(
+                clock, log, liveness, elections, marks, losses, syncStateSets, lags, identities, observer);
         forwarding = new HeartbeatForwarding(
                 clock, consensus, log, liveness, heartbeats, observer, settings.relayIntervalMs());
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
@@ -155,6 +176,9 @@ public final class ControllerCore {
                 elections,
                 new ElectionRequests(settings, clock, log, liveness, elections, observer),
                 marks,
+                losses,
+                pauses,
+                agents,
                 leases,
                 switchOvers,
                 drains,
@@ -166,6 +190,7 @@ public final class ControllerCore {
                         heartbeats,
                         elections,
                         leases,
+                        losses,
                         agents,
                         switchOvers,
                         new DamagedMasters(switchOvers, drains),
@@ -179,7 +204,7 @@ public final class ControllerCore {
                 identities,
                 observer);
         announcer = new RoleAnnouncer(notifier, liveness);
-        this.history = new HistoryWriter(history);
+        this.history = new HistoryWriter(history::add);
         committedRecords = new CommittedRecords(
                 clock,
                 log,
@@ -189,6 +214,8 @@ public final class ControllerCore {
                 elections,
                 switchOvers,
                 marks,
+                brake,
+                agents,
                 drains,
                 logs,
                 lags,
@@ -197,6 +224,8 @@ public final class ControllerCore {
                 observer);
         leaderTasks = List.of(
                 leases,
+                pauses,
+                losses,
                 elections,
                 marks,
                 switchOvers,

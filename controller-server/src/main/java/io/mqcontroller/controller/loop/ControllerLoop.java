@@ -71,7 +71,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         this.faults = faults;
         mailbox = new Mailbox(settings.mailboxCapacity());
         consensus = new RaftConsensus(self, mailbox);
-        core = new ControllerCore(settings, consensus, policy, notifier, observer, history::add);
+        core = new ControllerCore(settings, consensus, policy, notifier, observer, history, System::currentTimeMillis);
         stateMachine = new LoopStateMachine(mailbox);
         service = new LoopService(this);
         thread = new Thread(this::run, "controller-loop");
@@ -108,7 +108,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         return checkpoint;
     }
 
-    /** The events that this controller has seen since its start. */
+    /** The events that this controller has seen. */
     public EventHistory history() {
         return history;
     }

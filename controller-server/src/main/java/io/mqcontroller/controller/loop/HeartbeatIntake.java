@@ -10,6 +10,7 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LogMarks;
+import io.mqcontroller.controller.mastership.Losses;
 import io.mqcontroller.controller.mastership.SyncStateSets;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.reports.SlaveLags;
@@ -31,6 +32,7 @@ final class HeartbeatIntake {
     private final ReplicaLiveness liveness;
     private final Elections elections;
     private final LogMarks marks;
+    private final Losses losses;
     private final SyncStateSets syncStateSets;
     private final SlaveLags lags;
     private final IdentityConflicts identities;
@@ -44,6 +46,7 @@ final class HeartbeatIntake {
             ReplicaLiveness liveness,
             Elections elections,
             LogMarks marks,
+            Losses losses,
             SyncStateSets syncStateSets,
             SlaveLags lags,
             IdentityConflicts identities,
@@ -53,6 +56,7 @@ final class HeartbeatIntake {
         this.liveness = liveness;
         this.elections = elections;
         this.marks = marks;
+        this.losses = losses;
         this.syncStateSets = syncStateSets;
         this.lags = lags;
         this.identities = identities;
@@ -108,6 +112,13 @@ final class HeartbeatIntake {
         if (log.isLeading()) {
             log.group(report.group()).ifPresent(group -> {
                 lags.heard(group, report.id(), clock.nowMs());
+                losses.heard(group, report);
+                // An unmodified broker reports no role, but writes its new epoch when it becomes master.
+                if (group.isMaster(report.id())
+                        && report.epoch() == group.masterEpoch()
+                        && !group.replicas().get(report.id()).agent()) {
+                    elections.onWritable(group, report.heardAtMs());
+                }
                 if (marks.heard(group, report)) {
                     elections.mayBeNeeded(group.key());
                 }

@@ -10,6 +10,7 @@ import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
 import java.util.List;
 import java.util.Objects;
@@ -109,6 +110,21 @@ public final class LoopService implements ControllerService {
     @Override
     public CompletionStage<Reply<Boolean>> commitNothing() {
         return ask(RequestHandler::commitNothing, List.of());
+    }
+
+    @Override
+    public CompletionStage<Reply<Paused>> pauseElections(PauseElections request) {
+        return ask(RequestHandler::pauseElections, request);
+    }
+
+    @Override
+    public CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request) {
+        return ask(RequestHandler::dismissLosses, request);
+    }
+
+    @Override
+    public CompletionStage<Reply<ConnectionId>> locateTruncations(ReplicaRef request) {
+        return ask(RequestHandler::locateTruncations, request);
     }
 
     @Override

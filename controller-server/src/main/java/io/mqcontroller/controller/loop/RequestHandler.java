@@ -16,16 +16,19 @@ import io.mqcontroller.controller.decide.ApplyBrokerId;
 import io.mqcontroller.controller.decide.CleanBrokers;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.RegisterBroker;
+import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Drains;
+import io.mqcontroller.controller.mastership.ElectionPauses;
 import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogMarks;
+import io.mqcontroller.controller.mastership.Losses;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
@@ -38,11 +41,13 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -62,6 +67,9 @@ final class RequestHandler {
     private final Elections elections;
     private final ElectionRequests electionRequests;
     private final LogMarks marks;
+    private final Losses losses;
+    private final ElectionPauses pauses;
+    private final AgentStatuses agents;
     private final MasterLeases leases;
     private final SwitchOvers switchOvers;
     private final Drains drains;
@@ -80,6 +88,9 @@ final class RequestHandler {
             Elections elections,
             ElectionRequests electionRequests,
             LogMarks marks,
+            Losses losses,
+            ElectionPauses pauses,
+            AgentStatuses agents,
             MasterLeases leases,
             SwitchOvers switchOvers,
             Drains drains,
@@ -96,6 +107,9 @@ final class RequestHandler {
         this.elections = elections;
         this.electionRequests = electionRequests;
         this.marks = marks;
+        this.losses = losses;
+        this.pauses = pauses;
+        this.agents = agents;
         this.leases = leases;
         this.switchOvers = switchOvers;
         this.drains = drains;
@@ -233,6 +247,40 @@ final class RequestHandler {
         drains.request(request, answer);
     }
 
+    void pauseElections(ControllerService.PauseElections request, Consumer<Reply<ControllerService.Paused>> answer) {
+        pauses.request(request, answer);
+    }
+
+    void dismissLosses(ControllerService.DismissLosses request, Consumer<Reply<List<MessageLoss>>> answer) {
+        resolve("dismissLosses", request.group(), answer).ifPresent(group -> losses.dismiss(group, request, answer));
+    }
+
+    void locateTruncations(ControllerService.ReplicaRef replica, Consumer<Reply<ConnectionId>> answer) {
+        resolve("locateTruncations", replica.group(), answer)
+                .ifPresent(group ->
+                        conclude("locateTruncations", agentOf(group, replica.id()), answer, ConnectionId::new));
+    }
+
+    private Decision<Long> agentOf(BrokerGroup group, BrokerId id) {
+        ReplicaKey key = new ReplicaKey(group.key(), id);
+        String name = "replica " + id + " of " + group.key();
+        OptionalLong connection = liveness.connectionOf(key);
+        if (!group.has(id)) {
+            return Decision.refused(Refusal.UNKNOWN_REPLICA, name + " is not registered");
+        }
+        if (connection.isEmpty() || !liveness.isAlive(group.key(), id)) {
+            return Decision.refused(
+                    Refusal.REPLICA_NOT_ALIVE,
+                    name
+                            + " holds the truncated messages, but is not connected to the leader; start it, and try again");
+        }
+        return agents.of(key).flatMap(agent -> agent.status().truncations()).isPresent()
+                ? Decision.noChange(connection.getAsLong())
+                : Decision.refused(
+                        Refusal.PRECONDITION_FAILED,
+                        name + " has no agent that serves truncated messages; run it with the current agent");
+    }
+
     /** @param records none */
     void commitNothing(List<MetadataRecord> records, Consumer<Reply<Boolean>> answer) {
         log.append(records, answer, new Reply.Done<>(true));
@@ -348,7 +396,9 @@ final class RequestHandler {
 
     void cleanBrokers(ControllerService.CleanBrokers request, Consumer<Reply<GroupKey>> answer) {
         Optional<BrokerGroup> group = resolve("cleanBrokers", request.group(), answer);
-        Optional<String> heldUp = group.flatMap(found -> leases.holdsUpRemoval(found, request.ids(), clock.nowMs()));
+        // A live master renews its lease, so the advice to wait would be wrong: the decision rejects its removal.
+        Optional<String> heldUp = group.filter(found -> !viewOf(found).isMasterAlive(found))
+                .flatMap(found -> leases.holdsUpRemoval(found, request.ids(), clock.nowMs()));
         if (heldUp.isPresent()) {
             refuse("cleanBrokers", answer, Refusal.CLEAN_REFUSED, heldUp.get());
         } else if (group.isPresent()) {

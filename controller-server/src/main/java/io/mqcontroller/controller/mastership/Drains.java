@@ -33,6 +33,7 @@ public final class Drains implements LeaderTask {
 
     private final LoopClock clock;
     private final DecisionLog log;
+    private final LogMarks marks;
     private final SwitchOvers switchOvers;
     private final ControllerObserver observer;
 
@@ -45,9 +46,11 @@ public final class Drains implements LeaderTask {
     private GroupKey lastTried = new GroupKey("", "");
     private long dueMs = Long.MIN_VALUE;
 
-    public Drains(LoopClock clock, DecisionLog log, SwitchOvers switchOvers, ControllerObserver observer) {
+    public Drains(
+            LoopClock clock, DecisionLog log, LogMarks marks, SwitchOvers switchOvers, ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
+        this.marks = marks;
         this.switchOvers = switchOvers;
         this.observer = observer;
     }
@@ -85,6 +88,7 @@ public final class Drains implements LeaderTask {
     /** Records the begin or end of a drain. The same request again changes nothing, and returns the progress. */
     public void request(Drain request, Consumer<Reply<Drained>> answer) {
         List<MetadataRecord> records = new ArrayList<>();
+        long atWallMs = request.drained() && marks.mayRecord() ? clock.wallMs() : 0;
         List<Drained.One> meant = new ArrayList<>();
         log.speculative().groups().forEach((key, group) -> {
             for (Replica replica : group.replicas().values()) {
@@ -97,7 +101,7 @@ public final class Drains implements LeaderTask {
                             group.isMaster(replica.id()) || switchOvers.isLeaving(key, replica.id()),
                             group.isMaster(replica.id()) ? hindrances.getOrDefault(key, "") : ""));
                     if (replica.drained() != request.drained()) {
-                        records.add(new MetadataRecord.ReplicaDrained(key, replica.id(), request.drained()));
+                        records.add(new MetadataRecord.ReplicaDrained(key, replica.id(), request.drained(), atWallMs));
                     }
                 }
             }

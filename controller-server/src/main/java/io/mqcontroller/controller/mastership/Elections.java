@@ -2,11 +2,13 @@ package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
+import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.decide.ElectMaster.Election;
 import io.mqcontroller.controller.decide.ElectionPolicy;
+import io.mqcontroller.controller.decide.SameMasterPolicy;
 import io.mqcontroller.controller.history.ElectionCauses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
@@ -14,9 +16,12 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionReason;
+import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,11 +42,16 @@ public final class Elections implements LeaderTask {
     /** A new leader looks at all groups, which must not keep it from hearing their heartbeats. */
     private static final int MOST_GROUPS_A_TURN = 2_000;
 
+    /** How often a late master is checked for signs of its death during a backoff. */
+    private static final long BACKOFF_CHECK_MS = 50;
+
     private final LoopClock clock;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final MasterLeases leases;
     private final LogMarks marks;
+    private final Losses losses;
+    private final FlappingBrake brake;
     private final ControllerObserver observer;
     private final UnknownReplicas unknownReplicas;
     private final FirstElections firstElections;
@@ -54,7 +64,7 @@ public final class Elections implements LeaderTask {
     private boolean someAreLeft;
 
     private final Timers timers = new Timers();
-    private final ElectionCauses causes = new ElectionCauses();
+    private final ElectionCauses causes;
     private ElectionPolicy policy;
 
     public Elections(
@@ -64,6 +74,9 @@ public final class Elections implements LeaderTask {
             ReplicaLiveness liveness,
             MasterLeases leases,
             LogMarks marks,
+            Losses losses,
+            FlappingBrake brake,
+            ElectionCauses causes,
             ElectionPolicy policy,
             ControllerObserver observer) {
         this.clock = clock;
@@ -71,6 +84,9 @@ public final class Elections implements LeaderTask {
         this.liveness = liveness;
         this.leases = leases;
         this.marks = marks;
+        this.losses = losses;
+        this.brake = brake;
+        this.causes = causes;
         this.policy = policy;
         this.observer = observer;
         unknownReplicas = new UnknownReplicas(clock, log, liveness, observer);
@@ -185,13 +201,14 @@ public final class Elections implements LeaderTask {
         waiting.forEach(request -> request.attempt().run());
     }
 
-    /** The election that a group that had a master needs now; empty while its master restarts, or its record is in doubt. */
+    /** The election that a group that had a master needs now; empty while {@link #whyUndecided} has a reason. */
     Optional<Decision<Election>> decide(BrokerGroup group) {
         GroupSoftState state = softState(group.key());
         LivenessView live = viewOf(group);
         if (state.isDisputed(group) || awaitsFirstWitness(group, live)) {
             return Optional.empty();
         }
+        boolean paused = isPaused(group);
         // The mark tells of a restart that an earlier leader has seen.
         if (state.awaitsRanking(group)
                 || group.masterReplica()
@@ -199,16 +216,84 @@ public final class Elections implements LeaderTask {
                         .isPresent()) {
             ReplicaKey master = new ReplicaKey(group.key(), group.master().orElseThrow());
             if (live.isAlive(master.id())) {
-                return Optional.of(ElectMaster.afterRestart(group, live, policy));
+                return Optional.of(ElectMaster.afterRestart(group, live, paused ? new SameMasterPolicy() : policy));
             }
-            if (liveness.isRestarting(master)) {
+            if (paused || liveness.isRestarting(master)) {
                 return Optional.empty();
             }
             state.giveUpRestart();
+        } else if (!paused && backoffLeftMs(group) > 0) {
+            causes.needed(group, live, clock.nowMs());
+            // On a grid, so that the timers of several checks become one.
+            lookAgainAt((Math.floorDiv(clock.nowMs(), BACKOFF_CHECK_MS) + 1) * BACKOFF_CHECK_MS, group);
+            return Optional.empty();
+        }
+        if (paused && state.heirOf(group).isEmpty()) {
+            return whilePaused(group, live);
         }
         return Optional.of(state.heirOf(group)
                 .map(heir -> ElectMaster.handedOver(group, live, policy, heir))
                 .orElseGet(() -> ElectMaster.byNeed(group, live, policy)));
+    }
+
+    private Optional<Decision<Election>> whilePaused(BrokerGroup group, LivenessView live) {
+        if (group.master().filter(id -> live.of(id).mayBeMaster()).isPresent()) {
+            return Optional.of(Decision.noChange(new Election(group, false)));
+        }
+        causes.needed(group, live, clock.nowMs());
+        return Optional.empty();
+    }
+
+    public boolean isPaused(BrokerGroup group) {
+        return log.speculative().pauseOf(group).isPresent();
+    }
+
+    /** A master that has restarted or returned its lease accepts no more writes, so it is never waited for. */
+    private long backoffLeftMs(BrokerGroup group) {
+        long backoffMs = brake.of(group.key()).backoffMs();
+        if (backoffMs == 0
+                || group.masterReplica()
+                        .map(master -> master.mark().hasRestarted())
+                        .orElse(true)
+                || leases.table().isGivenBack(group)) {
+            return 0;
+        }
+        OptionalLong sinceMs =
+                liveness.lateSinceMs(new ReplicaKey(group.key(), group.master().orElseThrow()));
+        return sinceMs.isPresent() ? Math.max(0, sinceMs.getAsLong() + backoffMs - clock.nowMs()) : 0;
+    }
+
+    /** Explains the pause or the backoff that keeps a master from being replaced, if there is one. */
+    public Explanation whyHeldBack(BrokerGroup group) {
+        if (group.everElected() && isPaused(group)) {
+            return Explanation.of(
+                    Explanation.Why.ELECTIONS_PAUSED,
+                    "automatic elections of " + group.key() + " are paused; run mqctl resume, or mqctl group elect "
+                            + group.key() + " --to ID");
+        }
+        long leftMs = backoffLeftMs(group);
+        return leftMs == 0
+                ? Explanation.NONE
+                : Explanation.of(
+                        Explanation.Why.FLAPPING_BACKOFF,
+                        group.key() + " has changed its master repeatedly, so the election waits " + leftMs
+                                + " ms more for the late master",
+                        "ms",
+                        leftMs);
+    }
+
+    public Flapping flappingOf(GroupKey group) {
+        return brake.of(group);
+    }
+
+    /** The master has reported that it accepts writes. Its first such report ends the pause in writes of its election. */
+    public void onWritable(BrokerGroup group, long atMs) {
+        GroupSoftState state = softState(group.key());
+        if (state.writableEpoch != group.masterEpoch() && state.writableAtMs != GroupSoftState.NEVER) {
+            causes.writesResumed(group, Math.max(0, atMs - state.writableAtMs));
+        }
+        state.writableEpoch = group.masterEpoch();
+        state.writableAtMs = atMs;
     }
 
     /** Why {@link #decide} has returned nothing, in words for an operator. */
@@ -219,6 +304,10 @@ public final class Elections implements LeaderTask {
         if (awaitsFirstWitness(group, viewOf(group))) {
             return "the leader has not received a heartbeat from " + group.key()
                     + " yet; the election waits for the first one";
+        }
+        Explanation heldBack = whyHeldBack(group);
+        if (!heldBack.isEmpty()) {
+            return heldBack.text();
         }
         return "the master " + group.master().orElseThrow() + " of " + group.key()
                 + " is restarting; the election waits for its first heartbeat";
@@ -234,7 +323,8 @@ public final class Elections implements LeaderTask {
 
     /** Whether the group needs another master than the recorded one, now or when its lease has run out. */
     public boolean wouldReplaceMaster(BrokerGroup group) {
-        return ElectMaster.byNeed(group, viewOf(group), policy) instanceof Decision.Accepted<Election> accepted
+        return !isPaused(group)
+                && ElectMaster.byNeed(group, viewOf(group), policy) instanceof Decision.Accepted<Election> accepted
                 && !accepted.records().isEmpty();
     }
 
@@ -252,7 +342,19 @@ public final class Elections implements LeaderTask {
 
     /** All that must be recorded with this election. */
     List<MetadataRecord> recordsOf(BrokerGroup group, Decision.Accepted<Election> election) {
-        return marks.withElection(group, election.records());
+        MetadataRecord.MasterChanged change =
+                (MetadataRecord.MasterChanged) election.records().get(0);
+        causes.decided(change);
+        List<MetadataRecord> records = new ArrayList<>(marks.withElection(group, election.records()));
+        // A master that asks for an election is ranked like a restarted one, but only a new process registers.
+        if (change.reason() == ElectionReason.MASTER_RESTARTED
+                && marks.mayRecord()
+                && !group.masterReplica().orElseThrow().mark().hasRestarted()) {
+            records.add(
+                    1, new MetadataRecord.CauseNoted(group.key(), MetadataRecord.CauseNoted.Cause.MASTER_LOST_ROLE));
+        }
+        losses.onElection(group, viewOf(group), change).ifPresent(records::add);
+        return records;
     }
 
     /** Whether the election must wait for the lease of the master that it replaces; the group is looked at again then. */

@@ -21,6 +21,10 @@ public final class GroupSoftState {
 
     /** When a master was elected last. */
     long electedAtMs = NEVER;
+    /** When a master last reported that it accepts writes. */
+    long writableAtMs = NEVER;
+    /** The masterEpoch of that report. */
+    int writableEpoch;
 
     /** When a refused expansion was last answered with a new epoch. */
     long settledAtMs = NEVER;

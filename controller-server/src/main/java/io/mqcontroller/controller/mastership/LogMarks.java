@@ -73,7 +73,8 @@ public final class LogMarks implements LeaderTask {
     @Override
     public void onLeading(long term) {
         leadingSinceMs = clock.nowMs();
-        log.committed().metadata().groups().forEach((key, group) -> inUse = inUse || group.hasMarks());
+        inUse = inUse || log.committed().metadata().pause().isPresent();
+        log.committed().metadata().groups().forEach((key, group) -> inUse = inUse || group.needsVersion7());
     }
 
     @Override
@@ -84,7 +85,7 @@ public final class LogMarks implements LeaderTask {
     }
 
     /** Once there is such a record, no older controller can be a member. So marks continue while a controller is down. */
-    private boolean mayRecord() {
+    boolean mayRecord() {
         inUse = inUse || allKnowMarks.getAsBoolean();
         return inUse;
     }

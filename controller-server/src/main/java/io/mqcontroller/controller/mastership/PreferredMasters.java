@@ -91,7 +91,9 @@ public final class PreferredMasters implements LeaderTask {
 
     /** The best replica of those that are preferred to the master, and could take over now. */
     private Optional<BrokerId> preferred(BrokerGroup group) {
-        if (group.master().isEmpty() || !switchOvers.canHandOver(group)) {
+        if (group.master().isEmpty()
+                || !switchOvers.canHandOver(group)
+                || log.speculative().pauseOf(group).isPresent()) {
             return Optional.empty();
         }
         LivenessView live = liveness.view(group.key(), clock.nowMs());

@@ -14,8 +14,10 @@ import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.SyncStateSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -143,7 +145,21 @@ public final class SyncStateSets implements LeaderTask {
         }
         settlements.remove(key);
         marks.onJoining(before, accepted.result().group().syncStateSet());
-        log.append(accepted.records(), answer, reply);
+        List<MetadataRecord> records = accepted.records();
+        if (dropsDeadSlave(before, accepted.result().group().syncStateSet()) && marks.mayRecord()) {
+            records = new ArrayList<>(records);
+            records.add(new MetadataRecord.CauseNoted(key, MetadataRecord.CauseNoted.Cause.SLAVE_DOWN));
+        }
+        log.append(records, answer, reply);
+    }
+
+    private boolean dropsDeadSlave(BrokerGroup before, SyncStateSet next) {
+        for (BrokerId id : before.syncStateSet().members()) {
+            if (!next.contains(id) && !liveness.isAlive(before.key(), id)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void noteSettled(GroupKey key) {

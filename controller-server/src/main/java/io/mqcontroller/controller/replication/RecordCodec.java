@@ -3,6 +3,7 @@ package io.mqcontroller.controller.replication;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LogMark;
@@ -10,6 +11,8 @@ import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.controller.state.Tombstone;
+import io.mqcontroller.proto.metadata.Pause;
+import io.mqcontroller.proto.metadata.PauseChanged;
 import io.mqcontroller.proto.metadata.Record;
 import io.mqcontroller.proto.metadata.RecordBatch;
 import io.mqcontroller.raft.core.Bytes;
@@ -89,7 +92,8 @@ public final class RecordCodec {
             builder.getReplicaDrainedBuilder()
                     .setGroup(encode(r.group()))
                     .setBrokerId(r.id().value())
-                    .setDrained(r.drained());
+                    .setDrained(r.drained())
+                    .setAtWallMs(r.atWallMs());
         } else if (record instanceof MetadataRecord.ReplicaLogParted r) {
             builder.getReplicaLogPartedBuilder()
                     .setGroup(encode(r.group()))
@@ -108,6 +112,16 @@ public final class RecordCodec {
             builder.getWeakestAckRuleChangedBuilder()
                     .setGroup(encode(r.group()))
                     .setAllInSync(r.rule() == AckRule.ALL_IN_SYNC);
+        } else if (record instanceof MetadataRecord.LossesChanged r) {
+            builder.getLossesChangedBuilder().setGroup(encode(r.group())).addAllLosses(LossCodec.encodeAll(r.losses()));
+        } else if (record instanceof MetadataRecord.PauseChanged r) {
+            builder.setPauseChanged(encodePauseChanged(r.pause()).setGroup(encode(r.group())));
+        } else if (record instanceof MetadataRecord.GlobalPauseChanged r) {
+            builder.setPauseChanged(encodePauseChanged(r.pause()));
+        } else if (record instanceof MetadataRecord.CauseNoted r) {
+            builder.getCauseNotedBuilder()
+                    .setGroup(encode(r.group()))
+                    .setCause(r.cause().name());
         } else if (record instanceof MetadataRecord.MasterLeaseChanged r) {
             builder.getMasterLeaseChangedBuilder().setLeaseMs(r.leaseMs());
         } else {
@@ -171,7 +185,10 @@ public final class RecordCodec {
             case REPLICA_DRAINED:
                 var drained = record.getReplicaDrained();
                 return new MetadataRecord.ReplicaDrained(
-                        decode(drained.getGroup()), new BrokerId(drained.getBrokerId()), drained.getDrained());
+                        decode(drained.getGroup()),
+                        new BrokerId(drained.getBrokerId()),
+                        drained.getDrained(),
+                        drained.getAtWallMs());
             case REPLICA_LOG_PARTED:
                 var parted = record.getReplicaLogParted();
                 return new MetadataRecord.ReplicaLogParted(
@@ -188,6 +205,16 @@ public final class RecordCodec {
                 var weakest = record.getWeakestAckRuleChanged();
                 return new MetadataRecord.WeakestAckRuleChanged(
                         decode(weakest.getGroup()), weakest.getAllInSync() ? AckRule.ALL_IN_SYNC : AckRule.WEAKER);
+            case LOSSES_CHANGED:
+                var losses = record.getLossesChanged();
+                return new MetadataRecord.LossesChanged(
+                        decode(losses.getGroup()), LossCodec.decodeAll(losses.getLossesList()));
+            case PAUSE_CHANGED:
+                return decodePauseChanged(record.getPauseChanged());
+            case CAUSE_NOTED:
+                var noted = record.getCauseNoted();
+                return new MetadataRecord.CauseNoted(
+                        decode(noted.getGroup()), MetadataRecord.CauseNoted.Cause.valueOf(noted.getCause()));
             case MASTER_LEASE_CHANGED:
                 return new MetadataRecord.MasterLeaseChanged(
                         record.getMasterLeaseChanged().getLeaseMs());
@@ -210,6 +237,34 @@ public final class RecordCodec {
     private static MetadataRecord decodePromotionChanged(io.mqcontroller.proto.metadata.PromotionChanged r) {
         return new MetadataRecord.PromotionChanged(
                 decode(r.getGroup()), r.hasPromotion() ? Optional.of(decode(r.getPromotion())) : Optional.empty());
+    }
+
+    private static PauseChanged.Builder encodePauseChanged(Optional<ElectionPause> pause) {
+        PauseChanged.Builder builder = PauseChanged.newBuilder();
+        pause.map(RecordCodec::encode).ifPresent(builder::setPause);
+        return builder;
+    }
+
+    private static MetadataRecord decodePauseChanged(PauseChanged r) {
+        Optional<ElectionPause> pause =
+                r.hasPause() ? Optional.of(decode(r.getPause(), !r.hasGroup())) : Optional.empty();
+        return r.hasGroup()
+                ? new MetadataRecord.PauseChanged(decode(r.getGroup()), pause)
+                : new MetadataRecord.GlobalPauseChanged(pause);
+    }
+
+    static Pause encode(ElectionPause pause) {
+        return Pause.newBuilder()
+                .setSinceWallMs(pause.sinceWallMs())
+                .setUntilWallMs(pause.untilWallMs())
+                .setBy(pause.by())
+                .setReason(pause.reason())
+                .build();
+    }
+
+    static ElectionPause decode(Pause pause, boolean allGroups) {
+        return new ElectionPause(
+                allGroups, pause.getSinceWallMs(), pause.getUntilWallMs(), pause.getBy(), pause.getReason());
     }
 
     static io.mqcontroller.proto.metadata.LogMark encode(LogMark mark) {

@@ -55,8 +55,9 @@ public final class SnapshotCodec {
 
     public static void write(ReplicatedState state, OutputStream out) throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(out, 64 << 10);
-        SnapshotHeader.newBuilder()
-                .setFormat(formatOf(state))
+        SnapshotHeader.Builder header = SnapshotHeader.newBuilder();
+        state.metadata().pause().map(RecordCodec::encode).ifPresent(header::setPause);
+        header.setFormat(formatOf(state))
                 .setDecidedTerm(state.decidedTerm())
                 .setSequence(state.sequence())
                 .setGroups(state.metadata().groups().size())
@@ -102,7 +103,13 @@ public final class SnapshotCodec {
                     new Tombstone(past.getNextBrokerId(), past.getMasterEpoch(), past.getSyncStateSetEpoch()));
         }
         return new ReplicatedState(
-                new ClusterMetadata(groups, tombstones, leaseOf(header)),
+                new ClusterMetadata(
+                        groups,
+                        tombstones,
+                        leaseOf(header),
+                        header.hasPause()
+                                ? Optional.of(RecordCodec.decode(header.getPause(), true))
+                                : Optional.empty()),
                 header.getDecidedTerm(),
                 header.getSequence());
     }
@@ -117,7 +124,7 @@ public final class SnapshotCodec {
 
     /** The oldest format that can hold the whole state, so that older versions can go on reading snapshots. */
     private static int formatOf(ReplicatedState state) {
-        if (hasAnyGroup(state, BrokerGroup::hasMarks)) {
+        if (state.metadata().pause().isPresent() || hasAnyGroup(state, BrokerGroup::needsVersion7)) {
             return FORMAT;
         }
         if (hasAny(state, replica -> replica.partedAt().isPresent())) {
@@ -169,6 +176,8 @@ public final class SnapshotCodec {
                 .setSyncStateSetEpoch(group.syncStateSet().epoch())
                 .setAllInSync(group.weakestAckRule() == AckRule.ALL_IN_SYNC);
         group.promotion().map(RecordCodec::encode).ifPresent(builder::setPromotion);
+        group.pause().map(RecordCodec::encode).ifPresent(builder::setPause);
+        builder.addAllLosses(LossCodec.encodeAll(group.losses()));
         group.replicas().values().forEach(replica -> builder.addReplicas(encode(replica)));
         return builder.build();
     }
@@ -180,6 +189,7 @@ public final class SnapshotCodec {
                 .setRegisterCheckCode(replica.registerCheckCode())
                 .setAgent(replica.agent())
                 .setDrained(replica.drained())
+                .setDrainedAtWallMs(replica.drainedAtWallMs())
                 .setParted(replica.partedAt().isPresent())
                 .setPartedAt(replica.partedAt().orElse(0));
         if (!replica.mark().equals(LogMark.NONE)) {
@@ -210,7 +220,8 @@ public final class SnapshotCodec {
                             replica.getAgent(),
                             replica.getDrained(),
                             replica.getParted() ? OptionalLong.of(replica.getPartedAt()) : OptionalLong.empty(),
-                            replica.hasMark() ? RecordCodec.decode(replica.getMark()) : LogMark.NONE));
+                            replica.hasMark() ? RecordCodec.decode(replica.getMark()) : LogMark.NONE,
+                            replica.getDrainedAtWallMs()));
         }
         return new BrokerGroup(
                 RecordCodec.decode(group.getKey()),
@@ -221,6 +232,8 @@ public final class SnapshotCodec {
                 group.getMasterEpoch(),
                 new SyncStateSet(RecordCodec.decode(group.getSyncStateSetList()), group.getSyncStateSetEpoch()),
                 group.getAllInSync() ? AckRule.ALL_IN_SYNC : AckRule.WEAKER,
-                group.hasPromotion() ? Optional.of(RecordCodec.decode(group.getPromotion())) : Optional.empty());
+                group.hasPromotion() ? Optional.of(RecordCodec.decode(group.getPromotion())) : Optional.empty(),
+                LossCodec.decodeAll(group.getLossesList()),
+                group.hasPause() ? Optional.of(RecordCodec.decode(group.getPause(), false)) : Optional.empty());
     }
 }

@@ -51,7 +51,13 @@ public record ExplainedProblem(
         FORESEE_FIRST_ELECTION,
         REMOVE_REPLICA,
         EXPECT_ONE_REPLICA,
+        LIST_TRUNCATED,
+        RESEND_TRUNCATED,
+        DISMISS_LOSS,
+        RESUME_ELECTIONS,
+        FORESEE_UNCLEAN_ELECTION,
         ELECT_WITH_LOSS,
+        /** This step and the next come only from a leader of an older release. */
         ALLOW_UNCLEAN_ELECTION,
         FORBID_UNCLEAN_ELECTION,
         REMOVE_GROUP,

@@ -7,6 +7,8 @@ import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
+import io.mqcontroller.controller.decide.SurvivalRules;
+import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LivenessDetails;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -18,6 +20,7 @@ import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupKey;
@@ -70,7 +73,7 @@ public final class GroupInspection {
         boolean more = found.size() > limit;
         return new GroupDetails.Page(
                 found.subList(0, more ? limit : found.size()).stream()
-                        .map(this::details)
+                        .map(group -> details(group, state))
                         .toList(),
                 more);
     }
@@ -102,6 +105,8 @@ public final class GroupInspection {
     private Explanation whyNoMaster(BrokerGroup group, LivenessView live) {
         if (live.isMasterAlive(group)) {
             return Explanation.NONE;
+        } else if (!elections.whyHeldBack(group).isEmpty()) {
+            return elections.whyHeldBack(group);
         } else if (elections.policy().choose(group, live, Ballot.OPEN).isEmpty()) {
             return EligibilityReport.explainNobody(group, live);
         } else if (!group.everElected()) {
@@ -122,7 +127,7 @@ public final class GroupInspection {
                         leaseMs);
     }
 
-    private GroupDetails details(BrokerGroup group) {
+    private GroupDetails details(BrokerGroup group, ClusterMetadata state) {
         LivenessView live = liveness.view(group.key(), clock.nowMs());
         List<GroupDetails.OfReplica> replicas = new ArrayList<>();
         for (BrokerId id : group.replicas().keySet()) {
@@ -147,7 +152,11 @@ public final class GroupInspection {
                     group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs()),
                     problems.copiesOf(key),
                     agents.unfit(key),
-                    new Candidates(group, live).lacksBacklog(id)));
+                    new Candidates(group, live).lacksBacklog(id),
+                    agents.zoneOf(key),
+                    live.isAlive(id) && agents.registeredMs(key) > 0
+                            ? agents.registeredMs(key) + live.of(id).silentMs()
+                            : 0));
         }
         return new GroupDetails(
                 group,
@@ -155,6 +164,16 @@ public final class GroupInspection {
                 leases.table().isGivenBack(group),
                 whyNoMaster(group, live),
                 replicas,
-                problems.find(group, clock.nowMs()));
+                problems.find(group, clock.nowMs()),
+                state.pauseOf(group),
+                new SurvivalRules(
+                                group, live, id -> durabilityOf(group, id), elections.policy() instanceof UncleanPolicy)
+                        .verdicts(),
+                elections.flappingOf(group.key()));
+    }
+
+    private Optional<Durability> durabilityOf(BrokerGroup group, BrokerId id) {
+        return agents.of(new ReplicaKey(group.key(), id))
+                .flatMap(agent -> agent.status().durability());
     }
 }

@@ -8,11 +8,14 @@ import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
+import io.mqcontroller.controller.mastership.FlappingBrake;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
+import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
@@ -27,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +46,8 @@ public final class GroupProblemFinder {
     private final ReplicaLiveness liveness;
     private final AgentStatuses agents;
     private final IdentityConflicts identities;
-    private final BooleanSupplier leading;
+    private final FlappingBrake brake;
+    private final DecisionLog log;
     private Set<ReplicaKey> damaged = Set.of();
     private Map<ReplicaKey, List<String>> copies = Map.of();
     private Map<GroupKey, GroupProblem> known = Map.of();
@@ -55,11 +58,16 @@ public final class GroupProblemFinder {
     }
 
     public GroupProblemFinder(
-            ReplicaLiveness liveness, AgentStatuses agents, IdentityConflicts identities, BooleanSupplier leading) {
+            ReplicaLiveness liveness,
+            AgentStatuses agents,
+            IdentityConflicts identities,
+            FlappingBrake brake,
+            DecisionLog log) {
         this.liveness = liveness;
         this.agents = agents;
         this.identities = identities;
-        this.leading = leading;
+        this.brake = brake;
+        this.log = log;
     }
 
     /**
@@ -71,8 +79,8 @@ public final class GroupProblemFinder {
      */
     GroupProblems find(ClusterMetadata state, List<BrokerGroup> suspects, List<LogView> logs, long nowMs) {
         damaged = logs.stream()
-                .filter(log -> log.log().isDamaged())
-                .map(log -> new ReplicaKey(log.group(), log.id()))
+                .filter(view -> view.log().isDamaged())
+                .map(view -> new ReplicaKey(view.group(), view.id()))
                 .collect(Collectors.toSet());
         refreshCopies();
         Collection<BrokerGroup> all = suspects;
@@ -101,7 +109,7 @@ public final class GroupProblemFinder {
             worse++;
         }
         problems.addAll(worse, alone);
-        return new GroupProblems(nowMs, problems, ofReplicas(problems));
+        return new GroupProblems(nowMs, problems, ofReplicas(problems), brake.flappingGroups());
     }
 
     /** Reads which rejected copies run now. */
@@ -146,19 +154,55 @@ public final class GroupProblemFinder {
     }
 
     private LivenessView liveOf(BrokerGroup group, long nowMs) {
-        return leading.getAsBoolean() ? liveness.view(group.key(), nowMs) : LivenessView.EMPTY;
+        return log.isLeading() ? liveness.view(group.key(), nowMs) : LivenessView.EMPTY;
     }
 
     private Optional<GroupProblem> find(BrokerGroup group, long nowMs, LivenessView live) {
-        return worst(group).map(finding -> {
-            GroupProblem before = known.get(group.key());
-            boolean lasts = before != null && before.reason().effect() == finding.reason.effect();
-            return new GroupProblem(group, live, finding.reason, finding.replicas, lasts ? before.sinceMs() : nowMs);
-        });
+        Optional<ElectionPause> pause = log.speculative().pauseOf(group);
+        Optional<GroupProblem> ofReplicas = worst(group)
+                .map(finding -> new GroupProblem(
+                        group,
+                        live,
+                        finding.reason,
+                        finding.replicas,
+                        sinceMs(group, finding.reason, nowMs),
+                        pause,
+                        Optional.empty()));
+        if (pause.isEmpty() && !group.hasOpenLoss()) {
+            return ofReplicas;
+        }
+        Reason reason = group.hasOpenLoss() ? Reason.MESSAGES_LOST : Reason.ELECTIONS_PAUSED;
+        if (ofReplicas.isPresent() && ofReplicas.get().reason().compareTo(reason) < 0) {
+            return ofReplicas;
+        }
+        List<BrokerId> holders = those(group, id -> group.losses().stream()
+                .anyMatch(loss -> loss.isOpen() && loss.replica().equals(id)));
+        return Optional.of(
+                new GroupProblem(group, live, reason, holders, sinceMs(group, reason, nowMs), pause, ofReplicas));
+    }
+
+    private long sinceMs(BrokerGroup group, Reason reason, long nowMs) {
+        for (GroupProblem before = known.get(group.key());
+                before != null;
+                before = before.hidden().orElse(null)) {
+            if (before.reason().effect() == reason.effect()) {
+                return before.sinceMs();
+            }
+        }
+        return nowMs;
+    }
+
+    private boolean isPaused(BrokerGroup group) {
+        return log.speculative().pauseOf(group).isPresent();
     }
 
     private Optional<Finding> worst(BrokerGroup group) {
-        if (group.master().isEmpty()) {
+        if (isPaused(group)
+                && group.everElected()
+                && group.master().filter(id -> isAlive(group, id)).isEmpty()) {
+            return Optional.of(
+                    new Finding(Reason.FAILOVER_PAUSED, group.master().stream().toList()));
+        } else if (group.master().isEmpty()) {
             return Optional.of(
                     new Finding(group.everElected() ? Reason.NO_MASTER : Reason.FIRST_ELECTION_WAITS, List.of()));
         } else if (!isAlive(group, group.master().get())) {
@@ -199,7 +243,7 @@ public final class GroupProblemFinder {
 
     /** An unmodified broker does not report its role. But if its log has a newer epoch than the record, the record is outdated. */
     private boolean isMasterUnconfirmed(BrokerGroup group) {
-        if (!leading.getAsBoolean()) {
+        if (!log.isLeading()) {
             return false;
         }
         Replica master = group.masterReplica().orElseThrow();
@@ -220,6 +264,8 @@ public final class GroupProblemFinder {
     /** Whether nothing can be wrong with the group but its logs, or a copy. Nearly all groups are so, nearly always. */
     boolean isWhole(BrokerGroup group, boolean allAliveAndFit) {
         return allAliveAndFit
+                && !group.hasOpenLoss()
+                && !isPaused(group)
                 && group.master().isPresent()
                 && group.replicas().size() > 1
                 && group.syncStateSet().members().size() == group.replicas().size()
@@ -231,11 +277,11 @@ public final class GroupProblemFinder {
     }
 
     private boolean isAlive(BrokerGroup group, BrokerId id) {
-        return !leading.getAsBoolean() || liveness.isAlive(group.key(), id);
+        return !log.isLeading() || liveness.isAlive(group.key(), id);
     }
 
     private boolean isFit(BrokerGroup group, BrokerId id) {
-        return !leading.getAsBoolean() || liveness.canTakeOver(group, id);
+        return !log.isLeading() || liveness.canTakeOver(group, id);
     }
 
     private boolean isLearner(BrokerGroup group, BrokerId id) {

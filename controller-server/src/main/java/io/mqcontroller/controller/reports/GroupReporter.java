@@ -58,9 +58,7 @@ public final class GroupReporter {
             boolean alive = liveness.isAlive(group.key(), id);
             SlaveLag lag = group.isMaster(id) ? NONE : lags.of(group, id, clock.nowMs());
             boolean tellable = lag.source() != SlaveLag.Source.HEARTBEATS || lag.ms() >= LEAST_BY_HEARTBEATS_MS;
-            String zone = agents.of(new ReplicaKey(group.key(), id))
-                    .map(agent -> agent.status().zone())
-                    .orElse("");
+            String zone = agents.zoneOf(new ReplicaKey(group.key(), id));
             lives.put(
                     id, new GroupsOverview.Life(alive, tellable ? lag.ms() : Math.min(lag.ms(), 0), lag.bytes(), zone));
         }

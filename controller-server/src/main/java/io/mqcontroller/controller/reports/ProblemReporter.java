@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,15 @@ public final class ProblemReporter implements Supplier<ProblemReport> {
 
     /** To whole seconds: a page that shows it must not change each time the clocks are compared. */
     private synchronized long sinceWallMs(GroupProblem problem) {
+        if (problem.reason() == Reason.MESSAGES_LOST) {
+            return problem.group().losses().stream()
+                    .filter(MessageLoss::isOpen)
+                    .mapToLong(MessageLoss::atWallMs)
+                    .min()
+                    .orElseThrow();
+        } else if (problem.reason() == Reason.ELECTIONS_PAUSED) {
+            return problem.pause().orElseThrow().sinceWallMs();
+        }
         if (wallOffsetMs == Long.MIN_VALUE) {
             compareClocks(view.get());
         }

@@ -7,6 +7,8 @@ import io.mqcontroller.controller.api.GroupProblem.Severity;
 import io.mqcontroller.controller.reports.ProblemReport.Summary;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.proto.config.Plural;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
@@ -41,7 +43,7 @@ final class ProblemSentence {
                 .filter(problem -> problem.reason().effect() == worst)
                 .toList();
         String text = count(affected.size()) + " of " + count(groups) + (groups == 1 ? " group " : " groups ")
-                + what(worst, affected.size() == 1) + ": " + names(view.metadata(), affected);
+                + what(worst, affected) + ": " + names(view.metadata(), affected);
         long since = affected.stream().mapToLong(sinceWallMs).min().orElse(0);
         return summary(worst.name(), worst.severity(), text, since, affected.size(), groups, problems);
     }
@@ -68,9 +70,13 @@ final class ProblemSentence {
                 counts[Severity.INFO.ordinal()]);
     }
 
-    private static String what(Effect effect, boolean single) {
+    private static String what(Effect effect, List<GroupProblem> affected) {
+        boolean single = affected.size() == 1;
         return switch (effect) {
             case NO_WRITES -> single ? "accepts no writes" : "accept no writes";
+            case LOST_MESSAGES ->
+                (single ? "has lost " : "have lost ") + lost(affected) + " that may have been acknowledged";
+            case NO_FAILOVER -> single ? "has automatic elections paused" : "have automatic elections paused";
             case NO_FIRST_MASTER -> single ? "is waiting for its first master" : "are waiting for their first master";
             case DAMAGED_LOG -> single ? "has a corrupt commit log" : "have a corrupt commit log";
             case NO_SUCCESSOR ->
@@ -79,6 +85,18 @@ final class ProblemSentence {
                 single ? "has two brokers with one identity" : "have two brokers with one identity";
             case NOT_WHOLE -> single ? "lacks a replica" : "lack a replica";
         };
+    }
+
+    /** Gives a number only if every open loss is counted. */
+    private static String lost(List<GroupProblem> affected) {
+        List<MessageLoss> open = affected.stream()
+                .flatMap(problem -> problem.group().losses().stream())
+                .filter(MessageLoss::isOpen)
+                .toList();
+        return open.stream().allMatch(loss -> loss.lostMessages() > 0)
+                ? Plural.count(
+                        open.stream().mapToLong(MessageLoss::lostMessages).sum(), "message")
+                : "messages";
     }
 
     private static String names(ClusterMetadata metadata, List<GroupProblem> affected) {

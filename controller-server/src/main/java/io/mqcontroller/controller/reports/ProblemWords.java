@@ -7,10 +7,12 @@ import io.mqcontroller.controller.reports.ExplainedProblem.Mentioned;
 import io.mqcontroller.controller.reports.ExplainedProblem.Step;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.ReplicaReport;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,6 +80,9 @@ final class ProblemWords {
                         + states(mentioned);
             case ELECTION_WAITS ->
                 "has lost its master; another replica will be elected once the old master can no longer accept writes";
+            case FAILOVER_PAUSED -> "has no live master, so it accepts no writes: " + paused();
+            case ELECTIONS_PAUSED -> "accepts writes, but would not fail over: " + paused();
+            case MESSAGES_LOST -> "has lost messages: " + losses();
             case MASTER_NOT_CONFIRMED ->
                 "may not be accepting writes: its recorded master " + master()
                         + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
@@ -93,6 +98,45 @@ final class ProblemWords {
             case REPLICA_DEAD -> "accepts writes and can fail over, but " + idsAre(mentioned) + " down";
             case REPLICA_NOT_IN_SYNC -> "accepts writes and can fail over, but " + idsAre(mentioned) + " out of sync";
         };
+    }
+
+    private String paused() {
+        ElectionPause pause = problem.pause().orElseThrow();
+        return "automatic elections are paused until " + Instant.ofEpochSecond(pause.untilWallMs() / 1_000)
+                + (pause.reason().isEmpty() ? "" : " (" + pause.reason() + ")");
+    }
+
+    private String losses() {
+        List<MessageLoss> open =
+                group.losses().stream().filter(MessageLoss::isOpen).toList();
+        return open.get(open.size() - 1).text()
+                + (open.size() == 1 ? "" : " (the newest of " + open.size() + " open losses)");
+    }
+
+    private List<Step> afterLoss(Collection<BrokerId> holders) {
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(
+                Kind.LIST_TRUNCATED,
+                "Check what was lost, and which replica has saved it.",
+                "mqctl group truncated list " + name,
+                ""));
+        startAgain(
+                steps,
+                holders.stream().filter(id -> !problem.live().isAlive(id)).toList());
+        if (group.losses().stream()
+                .anyMatch(loss -> loss.isOpen() && loss.truncation().isPresent())) {
+            steps.add(new Step(
+                    Kind.RESEND_TRUNCATED,
+                    "Resend the saved messages to the current master.",
+                    "mqctl group truncated resend " + name + " --yes",
+                    "Consumers receive the messages out of order, and may receive some twice."));
+        }
+        steps.add(new Step(
+                Kind.DISMISS_LOSS,
+                "Only if the messages are not needed or cannot be recovered: dismiss the loss.",
+                "mqctl group truncated dismiss " + name + " --yes",
+                "The messages are not delivered, and their saved copy expires."));
+        return steps;
     }
 
     private String master() {
@@ -151,6 +195,17 @@ final class ProblemWords {
             case NO_MASTER -> {
                 startAgain(steps, dead);
                 afterLossOfAll(steps);
+            }
+            case MESSAGES_LOST -> {
+                return afterLoss(mentioned);
+            }
+            case FAILOVER_PAUSED, ELECTIONS_PAUSED -> {
+                startAgain(steps, dead);
+                steps.add(new Step(
+                        Kind.RESUME_ELECTIONS,
+                        "When the maintenance is over, resume automatic elections.",
+                        problem.pause().orElseThrow().allGroups() ? "mqctl resume" : "mqctl resume " + name,
+                        ""));
             }
             case FIRST_ELECTION_WAITS -> {
                 startAgain(steps, dead);
@@ -221,31 +276,20 @@ final class ProblemWords {
 
     private void afterLossOfAll(List<Step> steps) {
         Candidates candidates = new Candidates(group, problem.live());
-        group.replicas().keySet().stream()
-                .filter(id -> problem.live().of(id).mayBeMaster()
-                        && problem.live().of(id).maxOffset() >= 0)
-                .max(Comparator.comparingLong(id -> problem.live().of(id).maxOffset()))
-                .filter(id -> !candidates.isClean(id))
-                .ifPresent(id -> steps.add(new Step(
-                        Kind.ELECT_WITH_LOSS,
-                        "Only if all in-sync replicas are lost permanently: elect the replica with the longest"
-                                + " commit log.",
-                        "mqctl group elect " + name + " --to " + id + " --may-lose --yes",
-                        "Acknowledged messages that the new master lacks are lost.")));
-        boolean othersLive = group.replicas().keySet().stream()
-                .anyMatch(id -> !group.syncStateSet().contains(id)
-                        && problem.live().of(id).mayBeMaster());
-        if (othersLive) {
+        if (group.replicas().keySet().stream()
+                .anyMatch(id -> problem.live().of(id).mayBeMaster()
+                        && problem.live().of(id).maxOffset() >= 0
+                        && !candidates.isClean(id))) {
             steps.add(new Step(
-                    Kind.ALLOW_UNCLEAN_ELECTION,
-                    "Only if all in-sync replicas are lost permanently: allow an unclean election.",
-                    "mqctl config set enableElectUncleanMaster true --yes",
-                    "Acknowledged messages that the new master lacks are lost. The setting applies to all groups."));
-            steps.add(new Step(
-                    Kind.FORBID_UNCLEAN_ELECTION,
-                    "As soon as the group has a master, disable unclean elections again.",
-                    "mqctl config set enableElectUncleanMaster false",
+                    Kind.FORESEE_UNCLEAN_ELECTION,
+                    "Check what an unclean election of this group would lose.",
+                    "mqctl group elect " + name + " --unclean --dry-run",
                     ""));
+            steps.add(new Step(
+                    Kind.ELECT_WITH_LOSS,
+                    "Only if all in-sync replicas are lost permanently: elect the best live replica.",
+                    "mqctl group elect " + name + " --unclean --yes",
+                    "Acknowledged messages that the new master lacks are lost."));
         }
         if (group.replicas().keySet().stream().noneMatch(problem.live()::isAlive)) {
             steps.add(new Step(
@@ -261,6 +305,8 @@ final class ProblemWords {
             case NO_MASTER, ELECTION_WAITS, FIRST_ELECTION_WAITS -> "BrokerGroupWithoutMaster";
             case MASTER_NOT_CONFIRMED -> "MasterNotConfirmed";
             case IDENTITY_CONFLICT -> "BrokerIdentityConflict";
+            case MESSAGES_LOST -> "MessagesLost";
+            case FAILOVER_PAUSED, ELECTIONS_PAUSED -> "ElectionsPaused";
             case REPLICA_UNFIT -> "SlaveUnfit";
             case LOG_DAMAGED -> "LogDamaged";
             case NO_OTHER_IN_SYNC, ONE_REPLICA, REPLICA_NOT_IN_SYNC -> "SyncStateSetOfOne";

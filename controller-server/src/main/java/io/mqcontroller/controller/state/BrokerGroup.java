@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.state;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,6 +30,8 @@ import java.util.TreeMap;
  *     back
  * @param weakestAckRule weakest rule under which a master may still be acknowledging writes
  * @param promotion present from an election until its winner is granted a lease, or master or SyncStateSet change again
+ * @param losses open ones, and resolved ones whose files still exist; the oldest first
+ * @param pause of this group alone; see {@link ClusterMetadata#pauseOf}
  */
 public record BrokerGroup(
         GroupKey key,
@@ -39,14 +42,47 @@ public record BrokerGroup(
         int masterEpoch,
         SyncStateSet syncStateSet,
         AckRule weakestAckRule,
-        Optional<Promotion> promotion) {
+        Optional<Promotion> promotion,
+        List<MessageLoss> losses,
+        Optional<ElectionPause> pause) {
     public BrokerGroup {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(master, "master");
         Objects.requireNonNull(syncStateSet, "syncStateSet");
         Objects.requireNonNull(weakestAckRule, "weakestAckRule");
         Objects.requireNonNull(promotion, "promotion");
+        Objects.requireNonNull(pause, "pause");
+        losses = List.copyOf(losses);
         replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
+    }
+
+    /** A group without losses and without a pause. */
+    public BrokerGroup(
+            GroupKey key,
+            SortedMap<BrokerId, Replica> replicas,
+            long nextBrokerId,
+            boolean everElected,
+            Optional<BrokerId> master,
+            int masterEpoch,
+            SyncStateSet syncStateSet,
+            AckRule weakestAckRule,
+            Optional<Promotion> promotion) {
+        this(
+                key,
+                replicas,
+                nextBrokerId,
+                everElected,
+                master,
+                masterEpoch,
+                syncStateSet,
+                weakestAckRule,
+                promotion,
+                List.of(),
+                Optional.empty());
+    }
+
+    public boolean hasOpenLoss() {
+        return !losses.isEmpty() && losses.stream().anyMatch(MessageLoss::isOpen);
     }
 
     public Optional<Replica> masterReplica() {
@@ -63,11 +99,13 @@ public record BrokerGroup(
         return agents > 0 && agents < replicas.size();
     }
 
-    /** Whether it has a {@link LogMark} or a {@link Promotion}, which older versions of the records do not know. */
-    public boolean hasMarks() {
+    /** Whether it holds anything that versions before 7 of the records do not know. */
+    public boolean needsVersion7() {
         return promotion.isPresent()
+                || !losses.isEmpty()
+                || pause.isPresent()
                 || replicas.values().stream()
-                        .anyMatch(replica -> !replica.mark().equals(LogMark.NONE));
+                        .anyMatch(replica -> !replica.mark().equals(LogMark.NONE) || replica.drainedAtWallMs() != 0);
     }
 
     public boolean isMaster(BrokerId id) {
@@ -76,7 +114,7 @@ public record BrokerGroup(
 
     BrokerGroup replay(MetadataRecord.ReplicaAdded r) {
         Replica added = new Replica(
-                r.id(), r.address(), r.registerCheckCode(), r.agent(), false, OptionalLong.empty(), LogMark.NONE);
+                r.id(), r.address(), r.registerCheckCode(), r.agent(), false, OptionalLong.empty(), LogMark.NONE, 0);
         return new BrokerGroup(
                 key,
                 replicasWith(added),
@@ -86,7 +124,9 @@ public record BrokerGroup(
                 masterEpoch,
                 syncStateSet,
                 weakestAckRule,
-                promotion);
+                promotion,
+                losses,
+                pause);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaRegistered r) {
@@ -94,7 +134,7 @@ public record BrokerGroup(
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaDrained r) {
-        return with(replicas.get(r.id()).drained(r.drained()));
+        return with(replicas.get(r.id()).drained(r.drained(), r.atWallMs()));
     }
 
     BrokerGroup replay(MetadataRecord.ReplicaLogParted r) {
@@ -116,7 +156,9 @@ public record BrokerGroup(
                 r.masterEpoch(),
                 r.syncStateSet(),
                 weakestAckRule,
-                Optional.empty());
+                Optional.empty(),
+                losses,
+                pause);
     }
 
     /** The group after this record; assigns, decides nothing. */
@@ -130,7 +172,9 @@ public record BrokerGroup(
                 masterEpoch,
                 r.syncStateSet(),
                 weakestAckRule,
-                Optional.empty());
+                Optional.empty(),
+                losses,
+                pause);
     }
 
     BrokerGroup replay(MetadataRecord.ReplicasRemoved r) {
@@ -148,13 +192,38 @@ public record BrokerGroup(
         return with(replicas, weakestAckRule, r.promotion());
     }
 
+    BrokerGroup with(List<MessageLoss> newLosses, Optional<ElectionPause> newPause) {
+        return new BrokerGroup(
+                key,
+                replicas,
+                nextBrokerId,
+                everElected,
+                master,
+                masterEpoch,
+                syncStateSet,
+                weakestAckRule,
+                promotion,
+                newLosses,
+                newPause);
+    }
+
     private BrokerGroup with(Replica changed) {
         return with(replicasWith(changed), weakestAckRule, promotion);
     }
 
     private BrokerGroup with(SortedMap<BrokerId, Replica> newReplicas, AckRule rule, Optional<Promotion> newPromotion) {
         return new BrokerGroup(
-                key, newReplicas, nextBrokerId, everElected, master, masterEpoch, syncStateSet, rule, newPromotion);
+                key,
+                newReplicas,
+                nextBrokerId,
+                everElected,
+                master,
+                masterEpoch,
+                syncStateSet,
+                rule,
+                newPromotion,
+                losses,
+                pause);
     }
 
     /** Clears {@link Replica#partedAt} of members of the set: they have the master's log. */

@@ -12,11 +12,13 @@ import java.util.TreeMap;
  *
  * @param masterLeaseMs no lease of a master that may still run is longer; until something else is recorded {@link
  *     #INITIAL_MASTER_LEASE_MS}
+ * @param pause of all groups
  */
 public record ClusterMetadata(
         PersistentSortedMap<GroupKey, BrokerGroup> groups,
         PersistentSortedMap<GroupKey, Tombstone> tombstones,
-        long masterLeaseMs) {
+        long masterLeaseMs,
+        Optional<ElectionPause> pause) {
     /** Length of leases if the log has no record about it; must never change. */
     public static final long INITIAL_MASTER_LEASE_MS = 2_000;
 
@@ -26,6 +28,24 @@ public record ClusterMetadata(
     public ClusterMetadata {
         Objects.requireNonNull(groups, "groups");
         Objects.requireNonNull(tombstones, "tombstones");
+    }
+
+    /** Metadata without a pause of all groups. */
+    public ClusterMetadata(
+            PersistentSortedMap<GroupKey, BrokerGroup> groups,
+            PersistentSortedMap<GroupKey, Tombstone> tombstones,
+            long masterLeaseMs) {
+        this(groups, tombstones, masterLeaseMs, Optional.empty());
+    }
+
+    /** The pause of this group or of all groups, whichever ends later. */
+    public Optional<ElectionPause> pauseOf(BrokerGroup group) {
+        if (pause.isEmpty()) {
+            return group.pause();
+        }
+        return group.pause()
+                .filter(own -> own.untilWallMs() > pause.get().untilWallMs())
+                .or(() -> pause);
     }
 
     public Optional<BrokerGroup> group(GroupKey key) {
@@ -65,10 +85,14 @@ public record ClusterMetadata(
             return new ClusterMetadata(
                     groups.without(removed.group()),
                     tombstones.with(removed.group(), removed.tombstone()),
-                    masterLeaseMs);
+                    masterLeaseMs,
+                    pause);
         }
         if (record instanceof MetadataRecord.MasterLeaseChanged changed) {
-            return new ClusterMetadata(groups, tombstones, changed.leaseMs());
+            return new ClusterMetadata(groups, tombstones, changed.leaseMs(), pause);
+        }
+        if (record instanceof MetadataRecord.GlobalPauseChanged changed) {
+            return new ClusterMetadata(groups, tombstones, masterLeaseMs, changed.pause());
         }
         if (record instanceof MetadataRecord.OfGroup ofGroup) {
             return withChanged(ofGroup);
@@ -81,7 +105,8 @@ public record ClusterMetadata(
         if (group == null) {
             throw new IllegalStateException("record of a group that does not exist: " + record);
         }
-        return new ClusterMetadata(groups.with(record.group(), changed(group, record)), tombstones, masterLeaseMs);
+        return new ClusterMetadata(
+                groups.with(record.group(), changed(group, record)), tombstones, masterLeaseMs, pause);
     }
 
     /** The state after all of these, in order. */
@@ -105,7 +130,7 @@ public record ClusterMetadata(
                 AckRule.WEAKER,
                 Optional.empty());
         return new ClusterMetadata(
-                groups.with(created.group(), group), tombstones.without(created.group()), masterLeaseMs);
+                groups.with(created.group(), group), tombstones.without(created.group()), masterLeaseMs, pause);
     }
 
     private static BrokerGroup changed(BrokerGroup group, MetadataRecord record) {
@@ -135,6 +160,15 @@ public record ClusterMetadata(
         }
         if (record instanceof MetadataRecord.PromotionChanged changed) {
             return group.replay(changed);
+        }
+        if (record instanceof MetadataRecord.LossesChanged changed) {
+            return group.with(changed.losses(), group.pause());
+        }
+        if (record instanceof MetadataRecord.PauseChanged changed) {
+            return group.with(group.losses(), changed.pause());
+        }
+        if (record instanceof MetadataRecord.CauseNoted) {
+            return group;
         }
         if (record instanceof MetadataRecord.WeakestAckRuleChanged changed) {
             return group.replay(changed);

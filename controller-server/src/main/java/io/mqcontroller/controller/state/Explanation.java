@@ -54,6 +54,8 @@ public record Explanation(Optional<Why> why, SortedMap<String, String> values, S
         ELECTION_WAITS,
         FIRST_ELECTION_WAITS,
         LEASE_RUNS,
+        ELECTIONS_PAUSED,
+        FLAPPING_BACKOFF,
 
         OTHER_MESSAGES,
         LOG_EMPTY,

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.state;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -94,7 +95,12 @@ public sealed interface MetadataRecord {
      * Sets whether the replica is drained: then it is master only if no other can be. Versions before 4 of the records
      * stop when they read it, so it is written only when all members have said that they know it.
      */
-    record ReplicaDrained(GroupKey group, BrokerId id, boolean drained) implements OfGroup {
+    record ReplicaDrained(GroupKey group, BrokerId id, boolean drained, long atWallMs) implements OfGroup {
+        /** Without the time, which versions before 7 do not keep. */
+        public ReplicaDrained(GroupKey group, BrokerId id, boolean drained) {
+            this(group, id, drained, 0);
+        }
+
         public ReplicaDrained {
             Objects.requireNonNull(group, "group");
             Objects.requireNonNull(id, "id");
@@ -142,6 +148,28 @@ public sealed interface MetadataRecord {
         public PromotionChanged {
             Objects.requireNonNull(group, "group");
             Objects.requireNonNull(promotion, "promotion");
+        }
+    }
+
+    /** Sets {@link BrokerGroup#losses}. Of version 7. */
+    record LossesChanged(GroupKey group, List<MessageLoss> losses) implements OfGroup {
+        public LossesChanged {
+            losses = List.copyOf(losses);
+        }
+    }
+
+    /** Sets {@link BrokerGroup#pause}. Of version 7. */
+    record PauseChanged(GroupKey group, Optional<ElectionPause> pause) implements OfGroup {}
+
+    /** Sets {@link ClusterMetadata#pause}. Of version 7. */
+    record GlobalPauseChanged(Optional<ElectionPause> pause) implements MetadataRecord {}
+
+    /** Gives the history a cause of the preceding record that only the leader can know. It changes no state. Of version 7. */
+    record CauseNoted(GroupKey group, Cause cause) implements OfGroup {
+        /** Names the cause. The names are stored. */
+        public enum Cause {
+            MASTER_LOST_ROLE,
+            SLAVE_DOWN
         }
     }
 

@@ -24,5 +24,7 @@ public enum Refusal {
      * name.
      */
     SWITCH_OVER_REFUSED,
+    /** An operator's request is not possible in the current state. */
+    PRECONDITION_FAILED,
     OVERLOADED
 }

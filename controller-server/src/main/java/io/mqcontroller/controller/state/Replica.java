@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param partedAt from this offset on its log has messages from before controller mode that the group's first master
  *     did not have
  * @param mark what its commit log is known to have held
+ * @param drainedAtWallMs when its drain began; 0 if it is not drained, or the time is not known
  */
 public record Replica(
         BrokerId id,
@@ -22,7 +23,8 @@ public record Replica(
         boolean agent,
         boolean drained,
         OptionalLong partedAt,
-        LogMark mark) {
+        LogMark mark,
+        long drainedAtWallMs) {
     public Replica {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(address, "address");
@@ -31,25 +33,30 @@ public record Replica(
         Objects.requireNonNull(mark, "mark");
     }
 
-    Replica drained(boolean isDrained) {
-        return new Replica(id, address, registerCheckCode, agent, isDrained, partedAt, mark);
+    /** The host part of its address. */
+    public String host() {
+        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+    }
+
+    Replica drained(boolean isDrained, long atWallMs) {
+        return new Replica(id, address, registerCheckCode, agent, isDrained, partedAt, mark, atWallMs);
     }
 
     Replica partedAt(OptionalLong offset) {
-        return new Replica(id, address, registerCheckCode, agent, drained, offset, mark);
+        return new Replica(id, address, registerCheckCode, agent, drained, offset, mark, drainedAtWallMs);
     }
 
     Replica marked(LogMark newMark) {
-        return new Replica(id, address, registerCheckCode, agent, drained, partedAt, newMark);
+        return new Replica(id, address, registerCheckCode, agent, drained, partedAt, newMark, drainedAtWallMs);
     }
 
     /** This replica after a registration. */
     public Replica registered(String newAddress, boolean byAgent) {
-        return new Replica(id, newAddress, registerCheckCode, byAgent, drained, partedAt, mark);
+        return new Replica(id, newAddress, registerCheckCode, byAgent, drained, partedAt, mark, drainedAtWallMs);
     }
 
     /** This replica as controllers know it that did not assign its id. */
     public Replica adopted() {
-        return new Replica(id, address, "", agent, drained, OptionalLong.empty(), LogMark.NONE);
+        return new Replica(id, address, "", agent, drained, OptionalLong.empty(), LogMark.NONE, drainedAtWallMs);
     }
 }

@@ -1,11 +1,15 @@
 package io.mqcontroller.mqctl.store;
 
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.config.Plural;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Says in words what a replicated record changes; the group that it belongs to stands elsewhere. */
@@ -43,6 +47,16 @@ final class RecordText {
             return r.promotion()
                     .map(open -> "former members " + text(open.formerMembers()) + " stay electable")
                     .orElse("the master may accept writes");
+        } else if (record instanceof MetadataRecord.LossesChanged r) {
+            return r.losses().isEmpty()
+                    ? "no losses"
+                    : r.losses().stream().map(MessageLoss::text).collect(Collectors.joining(" | ", "losses: ", ""));
+        } else if (record instanceof MetadataRecord.PauseChanged r) {
+            return "elections " + text(r.pause());
+        } else if (record instanceof MetadataRecord.GlobalPauseChanged r) {
+            return "elections of all groups " + text(r.pause());
+        } else if (record instanceof MetadataRecord.CauseNoted r) {
+            return "cause: " + r.cause().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         } else if (record instanceof MetadataRecord.ReplicasRemoved r) {
             return Plural.form(r.ids().size(), "replica ", "replicas ") + text(r.ids()) + " removed";
         } else if (record instanceof MetadataRecord.GroupRemoved) {
@@ -59,5 +73,10 @@ final class RecordText {
 
     private static String text(SyncStateSet set) {
         return text(set.members()) + " at epoch " + set.epoch();
+    }
+
+    private static String text(Optional<ElectionPause> pause) {
+        return pause.map(one -> "paused until " + Instant.ofEpochMilli(one.untilWallMs()))
+                .orElse("resumed");
     }
 }

@@ -3,12 +3,18 @@ package io.mqcontroller.server.agents;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
+import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.LeaderHint;
 import io.mqcontroller.proto.controller.NodeKind;
+import io.mqcontroller.proto.controller.RelayedTruncationRequest;
+import io.mqcontroller.proto.controller.RelayedTruncationResponse;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.controller.TruncationRequest;
+import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.proto.frame.SecretProof;
@@ -22,6 +28,11 @@ import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.FrameHandler;
 import io.mqcontroller.server.port.ServedConnection;
 import io.mqcontroller.wire.CloseReason;
+import java.nio.channels.ClosedChannelException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,6 +51,12 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     private final AgentRouter router;
     private final AgentConnections connections;
     private final AgentObserver observer;
+    private final Map<Long, CompletableFuture<TruncationResponse>> relayed = new ConcurrentHashMap<>();
+    private final AtomicLong lastRelayId = new AtomicLong();
+    private volatile boolean closed;
+    /** Names the replica of the first permitted heartbeat; empty before it. */
+    private volatile String replica = "";
+
     private ServedConnection<ClientFrame> connection;
     /** Null before the hello. */
     private AgentRequests requests;
@@ -79,7 +96,9 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
 
     @Override
     public boolean serve(ClientFrame frame) {
-        if (requests != null) {
+        if (frame.hasTruncation() && hasRelayed()) {
+            onResponse(frame.getTruncation());
+        } else if (requests != null) {
             serveRequest(frame);
         } else if (frame.hasHello()) {
             greet(frame);
@@ -96,6 +115,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
 
     @Override
     public void onClosed() {
+        closed = true;
+        relayed.values().forEach(response -> response.completeExceptionally(new ClosedChannelException()));
         connections.remove(id);
         router.connectionClosed(id, caller);
     }
@@ -109,9 +130,40 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         return hello.getSoftwareVersion();
     }
 
-    /** Who is on the other side, and where. */
+    /** Names the agent's replica, or its address if it has sent no heartbeat to this controller. */
     String caller() {
-        return caller.toString();
+        return replica.isEmpty() ? caller.toString() : replica;
+    }
+
+    /** Sends an operator's request to the agent. Only this connection can respond to it. Any thread. */
+    CompletableFuture<TruncationResponse> relay(TruncationRequest request) {
+        long relayId = lastRelayId.incrementAndGet();
+        CompletableFuture<TruncationResponse> response = new CompletableFuture<>();
+        relayed.put(relayId, response);
+        response.whenComplete((done, failure) -> relayed.remove(relayId));
+        if (closed) {
+            response.completeExceptionally(new ClosedChannelException());
+        } else {
+            push(() -> ServerFrame.newBuilder()
+                    .setTruncation(RelayedTruncationRequest.newBuilder()
+                            .setRelayId(relayId)
+                            .setRequest(request)));
+        }
+        return response;
+    }
+
+    /** Whether a response can arrive, also a late one. */
+    boolean hasRelayed() {
+        return lastRelayId.get() > 0;
+    }
+
+    private void onResponse(RelayedTruncationResponse response) {
+        CompletableFuture<TruncationResponse> waiting = relayed.get(response.getRelayId());
+        if (isRevoked()) {
+            closeAsRevoked();
+        } else if (waiting != null) {
+            waiting.complete(response.getResponse());
+        }
     }
 
     /** Sends the group as it is now. Any thread. */
@@ -205,6 +257,11 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
                 requests,
                 caller,
                 maker -> connection.answer(weight, () -> complete(frame, maker, startedNanos)));
+        if (permitted && frame.hasHeartbeat() && replica.isEmpty()) {
+            GroupName group = frame.getHeartbeat().getGroup();
+            replica = ClientText.cut(group.getCluster() + "/" + group.getBrokerName(), Limits.MAX_TEXT_LENGTH)
+                    + " replica " + frame.getHeartbeat().getBrokerId();
+        }
         if (isRevoked()) {
             closeAsRevoked();
         } else if (!admitted && permitted && (frame.hasProof() || ClientRights.of(frame) != Right.NONE)) {

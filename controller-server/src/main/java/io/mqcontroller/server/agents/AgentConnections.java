@@ -2,13 +2,17 @@ package io.mqcontroller.server.agents;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.proto.controller.TruncationRequest;
+import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.raft.core.NodeId;
+import java.nio.channels.ClosedChannelException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Registry of the open connections of agents and tools, by connection id; pushes go through it. Any thread. */
@@ -41,6 +45,14 @@ public final class AgentConnections {
                         connection.version(), version -> new TreeSet<>())
                 .add(connection.caller()));
         return versions;
+    }
+
+    /** Sends a request to the agent on this connection. The result fails if the connection closes first. */
+    CompletableFuture<TruncationResponse> relay(ConnectionId id, TruncationRequest request) {
+        AgentConnection connection = open.get(id);
+        return connection == null
+                ? CompletableFuture.failedFuture(new ClosedChannelException())
+                : connection.relay(request);
     }
 
     void add(ConnectionId id, AgentConnection connection) {

@@ -9,19 +9,36 @@ import io.mqcontroller.server.port.FrameParser;
 import io.mqcontroller.wire.CloseReason;
 import io.mqcontroller.wire.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
+import java.util.function.BooleanSupplier;
 
 /** Reads the protobuf frames of one agent or tool. */
 final class AgentFrameParser implements FrameParser<ClientFrame> {
-    private final PayloadReader payloads;
+    /** Holds a response with truncated messages. */
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-    AgentFrameParser(int maxFrameBytes) {
-        payloads = new PayloadReader(FrameDecoder.CLIENT_PREFACE, maxFrameBytes);
+    private final PayloadReader payloads;
+    private final int maxFrameBytes;
+    private final BooleanSupplier expectsResponses;
+    private boolean prefaceRead;
+
+    /** @param expectsResponses whether a request was relayed on this connection, whose response may exceed {@code maxFrameBytes} */
+    AgentFrameParser(int maxFrameBytes, BooleanSupplier expectsResponses) {
+        this.maxFrameBytes = maxFrameBytes;
+        this.expectsResponses = expectsResponses;
+        payloads = new PayloadReader(FrameDecoder.CLIENT_PREFACE, Math.max(maxFrameBytes, MAX_RESPONSE_BYTES));
     }
 
     @Override
     public ClientFrame read(ByteBuf input, boolean trusted) throws MalformedFrameException {
+        int length = prefaceRead && input.readableBytes() >= Integer.BYTES ? input.getInt(input.readerIndex()) : 0;
+        if (length > maxFrameBytes && !expectsResponses.getAsBoolean()) {
+            throw new MalformedFrameException(
+                    CloseReason.BAD_FRAME,
+                    "a payload has 1 to " + maxFrameBytes + " bytes here, this one claims " + length);
+        }
         try {
             ByteBuf payload = payloads.read(input);
+            prefaceRead |= payload != null;
             return payload == null ? null : parse(payload);
         } catch (FrameException e) {
             throw new MalformedFrameException(CloseReason.BAD_FRAME, e.getMessage());

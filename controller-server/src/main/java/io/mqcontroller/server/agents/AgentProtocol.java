@@ -50,7 +50,16 @@ public final class AgentProtocol {
         this.settings = Objects.requireNonNull(settings, "settings");
         this.observer = Objects.requireNonNull(observer, "observer");
         router = new AgentRouter(
-                service, members, membership, inspector, actions, access, tls, version, settings.maxSlaves());
+                service,
+                members,
+                membership,
+                inspector,
+                actions,
+                new TruncationRelay(service, connections, actions),
+                access,
+                tls,
+                version,
+                settings.maxSlaves());
     }
 
     /**
@@ -58,13 +67,14 @@ public final class AgentProtocol {
      * them. Called on the channel's event loop.
      */
     public void accept(Channel channel) {
+        AgentConnection connection =
+                new AgentConnection(connectionIds.next(), access.callerAt(channel), router, connections, observer);
         channel.pipeline()
                 // Pushes don't count: an agent that is silent is gone, however much it is sent.
                 .addLast(new IdleStateHandler(settings.connection().idleTimeoutMs(), 0, 0, TimeUnit.MILLISECONDS))
                 .addLast(new ServedConnection<>(
-                        new AgentFrameParser(settings.maxFrameBytes()),
-                        new AgentConnection(
-                                connectionIds.next(), access.callerAt(channel), router, connections, observer),
+                        new AgentFrameParser(settings.maxFrameBytes(), connection::hasRelayed),
+                        connection,
                         settings.connection(),
                         observer,
                         log));

@@ -63,6 +63,7 @@ final class AgentRouter {
     private final MembershipRequests membership;
     private final OperatorRequests operators;
     private final OperatorActions actions;
+    private final TruncationRelay truncations;
     private final AccessControl access;
     private final String version;
     private final int maxSlaves;
@@ -73,6 +74,7 @@ final class AgentRouter {
             ControllerMembership membership,
             NodeInspector inspector,
             OperatorActions actions,
+            TruncationRelay truncations,
             AccessControl access,
             PortTls tls,
             String version,
@@ -84,6 +86,7 @@ final class AgentRouter {
         this.access = access;
         operators = new OperatorRequests(service, members, membership, inspector, actions, access, tls, version);
         this.actions = actions;
+        this.truncations = truncations;
         this.version = version;
         this.maxSlaves = maxSlaves;
     }
@@ -181,7 +184,7 @@ final class AgentRouter {
             return false;
         }
         try {
-            dispatch(frame, requests, answer);
+            dispatch(frame, requests, caller, answer);
         } catch (BadRequestException e) {
             answer.accept(() -> Replies.failed(StatusCode.BAD_REQUEST, e.getMessage()));
         } catch (RuntimeException e) {
@@ -211,7 +214,8 @@ final class AgentRouter {
         return broker.isEmpty() ? "" : "broker " + ClientText.cut(broker, Limits.MAX_TEXT_LENGTH / 2) + " at " + caller;
     }
 
-    private void dispatch(ClientFrame frame, AgentRequests requests, Consumer<Supplier<ServerFrame.Builder>> answer)
+    private void dispatch(
+            ClientFrame frame, AgentRequests requests, Caller caller, Consumer<Supplier<ServerFrame.Builder>> answer)
             throws BadRequestException {
         switch (frame.getKindCase()) {
             case NEXT_BROKER_ID ->
@@ -258,11 +262,17 @@ final class AgentRouter {
             case CLUSTER -> answer.accept(this::cluster);
             case MEMBERS -> answer.accept(membership::members);
             case MEMBERSHIP -> answer(answer, frame, membership.serve(frame.getMembership(), requests.remote()));
-            case OPERATOR -> answer(answer, frame, operators.serve(frame.getOperator(), requests));
+            case OPERATOR ->
+                answer(
+                        answer,
+                        frame,
+                        frame.getOperator().hasTruncation()
+                                ? truncations.serve(frame.getOperator().getTruncation(), requests, caller)
+                                : operators.serve(frame.getOperator(), requests));
             // It has been checked before, and tells who asks for all that follows.
             case PROOF -> answer.accept(Replies::ok);
             case TRUNCATION -> throw new BadRequestException("no truncation request was sent on this connection");
-case HELLO -> throw new BadRequestException("this connection has already sent its hello");
+            case HELLO -> throw new BadRequestException("this connection has already sent its hello");
             case KIND_NOT_SET ->
                 answer.accept(() -> Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));

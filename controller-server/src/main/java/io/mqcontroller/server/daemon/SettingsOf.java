@@ -63,7 +63,8 @@ final class SettingsOf {
         ControllerSettings sound = ControllerSettings.DEFAULT;
         return sound.withLiveness(sound.liveness()
                         .withConnectionLossGraceMs(config.brokerConnectionLossGraceMs())
-                        .withRestartWaitMs(config.restartElectionWaitMs()))
+                        .withRestartWaitMs(config.restartElectionWaitMs())
+                        .withMaxFlappingBackoffMs(config.maxFlappingBackoffMs()))
                 .withLease(new LeaseSettings(config.masterLeaseMs()))
                 .withPreferredMasterHoldMs(config.preferredMasterHoldMs())
                 .withFirstElectionWaitForOldLogMs(config.firstElectionWaitMs());

@@ -15,7 +15,8 @@ public enum Feature {
             "a replica with messages that its master lacks is remembered, and kept out of the set"),
     LOG_MARKS(
             ControllerCore.KNOWS_LOG_MARKS,
-            "a replica that returns with less than it had is not elected, and former members stay electable");
+            "a replica that returns with less than it had is not elected, former members stay electable,"
+                    + " losses are recorded, and elections can be paused");
 
     private final String capability;
     private final String meaning;

@@ -10,9 +10,12 @@ import io.mqcontroller.controller.api.ControllerService.ApplyBrokerId;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.CompareLogs;
+import io.mqcontroller.controller.api.ControllerService.DismissLosses;
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
+import io.mqcontroller.controller.api.ControllerService.PauseElections;
 import io.mqcontroller.controller.api.ControllerService.Register;
+import io.mqcontroller.controller.api.ControllerService.ReplicaRef;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
@@ -20,6 +23,8 @@ import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.SyncStateSet;
@@ -28,13 +33,18 @@ import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.CompareLogsRequest;
+import io.mqcontroller.proto.controller.DismissLossRequest;
 import io.mqcontroller.proto.controller.DrainRequest;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
+import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.RegisterRequest;
+import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
+import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
 import java.util.ArrayList;
@@ -56,6 +66,11 @@ public final class AgentRequests {
     private final boolean tool;
     private final String remote;
     private final int maxSlaves;
+
+    /** The settings in the previous heartbeat, and their translation: they hardly ever change. */
+    private DurabilitySettings lastSettings;
+
+    private Optional<Durability> lastDurability = Optional.empty();
 
     /**
      * @param tool whether an operator speaks, and not an agent
@@ -251,6 +266,46 @@ public final class AgentRequests {
                 Optional.empty(), Optional.empty(), text("machine", request.getMachine()), request.getDrained());
     }
 
+    public PauseElections pauseElections(PauseElectionsRequest request) throws BadRequestException {
+        if (request.getDurationMs() < 0 || request.getDurationMs() > ElectionPause.MAX_DURATION_MS) {
+            throw new BadRequestException("a pause can last at most 7 days");
+        }
+        return new PauseElections(
+                request.hasGroup() ? Optional.of(group(request.getGroup())) : Optional.empty(),
+                request.getDurationMs(),
+                cut(remote),
+                cut(request.getReason()));
+    }
+
+    public DismissLosses dismissLosses(DismissLossRequest request) throws BadRequestException {
+        return new DismissLosses(
+                groupRef(request.getGroup()),
+                request.getBrokerId() == 0 ? Optional.empty() : Optional.of(id("broker_id", request.getBrokerId())),
+                request.getId());
+    }
+
+    public ReplicaRef replica(ReplicaTruncationRequest request) throws BadRequestException {
+        return new ReplicaRef(groupRef(request.getGroup()), id("broker_id", request.getBrokerId()));
+    }
+
+    /** Describes a request for truncated messages for the audit log. */
+    public static String describe(ReplicaTruncationRequest relayed) throws BadRequestException {
+        TruncationRequest request = relayed.getRequest();
+        String action =
+                switch (request.getAction()) {
+                    case TRUNCATION_ACTION_LIST -> "list";
+                    case TRUNCATION_ACTION_SHOW -> "show";
+                    case TRUNCATION_ACTION_EXPORT -> "export";
+                    case TRUNCATION_ACTION_RESEND -> "resend";
+                    case TRUNCATION_ACTION_DISMISS -> "dismiss";
+                    case TRUNCATION_ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                        throw new BadRequestException("action must be LIST, SHOW, EXPORT, RESEND or DISMISS");
+                };
+        return cut(action + (request.getDryRun() ? " (dry run)" : "") + " truncated messages of replica "
+                + relayed.getBrokerId() + ": " + request.getId()
+                + (request.getTopicsCount() == 0 ? "" : ", topics " + request.getTopicsList()));
+    }
+
     private static HandOverReport handOver(HeartbeatRequest request) {
         io.mqcontroller.proto.controller.HandOverReport report = request.getHandOver();
         return request.hasHandOver()
@@ -272,7 +327,7 @@ public final class AgentRequests {
         };
     }
 
-    private static AgentStatus status(io.mqcontroller.proto.controller.AgentStatus status) {
+    private AgentStatus status(io.mqcontroller.proto.controller.AgentStatus status) {
         List<AgentStatus.Slave> slaves = new ArrayList<>(status.getSlavesCount());
         for (SlaveStatus slave : status.getSlavesList()) {
             if (slave.getBrokerId() > 0) {
@@ -295,7 +350,19 @@ public final class AgentRequests {
                                 cut(status.getLogComparison().getDamage())))
                         : Optional.empty(),
                 cut(status.getCutOff()),
-                new BrokerRelease(cut(status.getBrokerVersion()), cut(status.getBrokerVersionWarning())));
+                new BrokerRelease(cut(status.getBrokerVersion()), cut(status.getBrokerVersionWarning())),
+                status.hasTruncations()
+                        ? Optional.of(DurabilityMessages.read(status.getTruncations()))
+                        : Optional.empty(),
+                status.hasDurability() ? durability(status.getDurability()) : Optional.empty());
+    }
+
+    private Optional<Durability> durability(DurabilitySettings settings) {
+        if (!settings.equals(lastSettings)) {
+            lastSettings = settings;
+            lastDurability = Optional.of(DurabilityMessages.read(settings));
+        }
+        return lastDurability;
     }
 
     private static BrokerId id(String field, long id) throws BadRequestException {
@@ -334,7 +401,7 @@ public final class AgentRequests {
     }
 
     /** Shortens a text for the log and for people, and removes control characters. */
-    private static String cut(String reason) {
+    static String cut(String reason) {
         String part = reason.length() > Limits.MAX_TEXT_LENGTH ? reason.substring(0, Limits.MAX_TEXT_LENGTH) : reason;
         return UNPRINTABLE.matcher(part).replaceAll(" ");
     }

@@ -1,7 +1,9 @@
 package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.api.SlaveLag;
+import io.mqcontroller.controller.decide.LossAccounting;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -52,6 +54,16 @@ public final class GroupDetailsAnswers {
                 .setTroubleReason(of(details.trouble()));
         group.syncStateSet().members().forEach(id -> message.addSyncStateSet(id.value()));
         details.replicas().forEach(replica -> message.addReplicas(of(replica)));
+        group.losses().forEach(loss -> message.addLosses(DurabilityMessages.of(loss)));
+        details.pause().map(DurabilityMessages::of).ifPresent(message::setPause);
+        details.survives().forEach(survival -> message.addSurvives(DurabilityMessages.of(survival)));
+        if (details.flapping().elections() > 0) {
+            message.setFlapping(DurabilityMessages.of(details.flapping()));
+        }
+        details.problem()
+                .flatMap(GroupProblem::ofReplicas)
+                .filter(problems::counts)
+                .ifPresent(problem -> message.setReplicaProblem(ProblemAnswers.of(problems.explain(problem), site)));
         details.problem()
                 .filter(problems::counts)
                 .ifPresent(problem -> message.setProblem(ProblemAnswers.of(problems.explain(problem), site)));
@@ -79,13 +91,22 @@ public final class GroupDetailsAnswers {
                 .addAllRejectedCopies(details.rejectedCopies())
                 .setUnfit(details.unfit())
                 .setDrained(details.replica().drained());
-        message.setLacksBacklog(details.lacksBacklog());
+        message.setLacksBacklog(details.lacksBacklog())
+                .setZone(details.zone())
+                .setRegisteredMs(details.registeredMs())
+                .setDrainedAtWallMs(details.replica().drainedAtWallMs())
+                .setKnownMaxOffset(LossAccounting.knownEnd(details.replica(), report));
+        details.agent()
+                .flatMap(agent -> agent.status().durability())
+                .map(DurabilityMessages::of)
+                .ifPresent(message::setDurability);
         ifKnown(report.candidacy().minOffset(), message::setMinOffset);
         details.heardThrough().forEach(node -> message.addHeardThrough(node.value()));
         details.agent().ifPresent(agent -> message.setRole(roleOf(agent.role()))
                 .setLeaseRemainingMs(agent.status().leaseRemainingMs())
                 .setFencings(agent.status().fencings())
-                .setZone(agent.status().zone())
+                .setServesTruncations(
+                        report.alive() && agent.status().truncations().isPresent())
                 .setBrokerVersion(agent.status().release().version())
                 .setBrokerVersionWarning(agent.status().release().warning())
                 .setCutOff(agent.status().cutOff()));

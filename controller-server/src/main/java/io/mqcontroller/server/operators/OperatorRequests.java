@@ -14,12 +14,15 @@ import io.mqcontroller.proto.controller.ConfigReply;
 import io.mqcontroller.proto.controller.ConfigValue;
 import io.mqcontroller.proto.controller.DiagnosticsReply;
 import io.mqcontroller.proto.controller.DiagnosticsText;
+import io.mqcontroller.proto.controller.DismissLossReply;
+import io.mqcontroller.proto.controller.DismissLossRequest;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.LogLevelReply;
 import io.mqcontroller.proto.controller.LogLevelRequest;
 import io.mqcontroller.proto.controller.NodeDrainReply;
 import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.PauseElectionsReply;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StateHashReply;
 import io.mqcontroller.proto.controller.StatusCode;
@@ -30,6 +33,7 @@ import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.SnapshotRequests;
 import io.mqcontroller.server.messages.AgentRequests;
 import io.mqcontroller.server.messages.BrokersAnswers;
+import io.mqcontroller.server.messages.DurabilityMessages;
 import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.server.messages.GroupDetailsAnswers;
 import io.mqcontroller.server.messages.LogComparisons;
@@ -123,7 +127,10 @@ public final class OperatorRequests {
                                 reply,
                                 (frame, committed) -> frame.setOperator(OperatorReply.newBuilder()
                                         .setCommitNothing(CommitNothingReply.getDefaultInstance()))));
-            case TRUNCATION, DISMISS_LOSS, PAUSE_ELECTIONS, KIND_NOT_SET ->
+            case PAUSE_ELECTIONS -> pause(requests.pauseElections(request.getPauseElections()));
+            case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
+            case TRUNCATION -> throw new IllegalArgumentException("a truncation request is relayed to an agent");
+            case KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };
@@ -159,6 +166,29 @@ public final class OperatorRequests {
                         reply,
                         (frame, group) -> frame.setOperator(
                                 OperatorReply.newBuilder().setCleanGroup(CleanGroupReply.getDefaultInstance()))));
+    }
+
+    private CompletionStage<ServerFrame.Builder> pause(ControllerService.PauseElections wanted) {
+        return actions.paused(service.pauseElections(wanted), wanted)
+                .thenApply(reply -> Replies.of(reply, (frame, paused) -> {
+                    PauseElectionsReply.Builder message =
+                            PauseElectionsReply.newBuilder().setChanged(paused.changed());
+                    paused.pause().map(DurabilityMessages::of).ifPresent(message::setPause);
+                    frame.setOperator(OperatorReply.newBuilder().setPauseElections(message));
+                }));
+    }
+
+    private CompletionStage<ServerFrame.Builder> dismiss(DismissLossRequest request, AgentRequests requests)
+            throws BadRequestException {
+        return actions.dismissed(
+                        service.dismissLosses(requests.dismissLosses(request)),
+                        requests.group(request.getGroup()),
+                        requests.remote())
+                .thenApply(reply -> Replies.of(reply, (frame, losses) -> {
+                    DismissLossReply.Builder message = DismissLossReply.newBuilder();
+                    losses.forEach(loss -> message.addDismissed(DurabilityMessages.of(loss)));
+                    frame.setOperator(OperatorReply.newBuilder().setDismissLoss(message));
+                }));
     }
 
     private static StateHashReply stateHash(Optional<NodeInspector.StateHash> hash) {

@@ -17,6 +17,7 @@ import io.mqcontroller.server.members.Feature;
 import io.mqcontroller.server.members.MembershipRequests;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeInspector.Inspection;
+import io.mqcontroller.server.messages.DurabilityMessages;
 import io.mqcontroller.server.messages.ProblemAnswers;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.PortTls;
@@ -102,6 +103,7 @@ final class OwnReports {
                 .setStoreBytes(inspection.storeBytes())
                 .setDiskFreeBytes(inspection.diskFreeBytes())
                 .setUptimeMs(inspection.uptimeMs());
+        inspector.view().metadata().pause().map(DurabilityMessages::of).ifPresent(reply::setPause);
         reply.setWallMs(System.currentTimeMillis())
                 .setProblems(ProblemAnswers.of(inspector.problems().get(), httpSite()));
         inspection

@@ -271,7 +271,7 @@ class ReplicaLivenessTest {
 
     @Test
     void strangersCannotFillTheTable() {
-        LivenessSettings small = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 10, 20_000);
+        LivenessSettings small = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 10, 20_000, 0);
         ReplicaLiveness table = new ReplicaLiveness(SELF, small);
         for (long id = 1; id <= 10; id++) {
             table.hear(beat(new ReplicaKey(Groups.KEY, new BrokerId(id)), 1, 0), SELF, 0);

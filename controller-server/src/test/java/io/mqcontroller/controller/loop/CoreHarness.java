@@ -16,7 +16,9 @@ import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
+import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
+import io.mqcontroller.controller.history.HistorySink;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -48,6 +50,7 @@ public final class CoreHarness {
     final List<NodeId> leaders = new ArrayList<>();
     final Recorder observer = new Recorder();
     final List<HistoryEvent> history = new ArrayList<>();
+    final EventHistory kept = new EventHistory(100, () -> 1);
     final ControllerCore core;
     final Map<String, Broker> brokers = new LinkedHashMap<>();
     boolean commits = true;
@@ -161,7 +164,21 @@ public final class CoreHarness {
     }
 
     CoreHarness(ElectionPolicy policy, ControllerSettings settings) {
-        core = new ControllerCore(settings, raft, policy, new Notifications(), observer, history::add);
+        core = new ControllerCore(settings, raft, policy, new Notifications(), observer, new Events(), () -> nowMs);
+    }
+
+    /** Records the events as they were added, and as operators see them. */
+    private final class Events implements HistorySink {
+        @Override
+        public void add(HistoryEvent event) {
+            history.add(event);
+            kept.add(event);
+        }
+
+        @Override
+        public void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {
+            kept.writesResumed(group, masterEpoch, pausedMs);
+        }
     }
 
     /** Records the announcements to brokers and agents. */

@@ -139,7 +139,7 @@ final class ManyGroups {
             }
         };
         return new ControllerCore(
-                settings, raft, new InSyncFirstPolicy(), (address, group) -> {}, counting, event -> {});
+                settings, raft, new InSyncFirstPolicy(), (address, group) -> {}, counting, event -> {}, () -> 0);
     }
 
     /** Makes all groups: replica 1 is the master, and both are in the SyncStateSet. Time stands still meanwhile. */

@@ -60,7 +60,7 @@ public final class Groups {
     }
 
     public static Replica replica(long id, String address, boolean agent) {
-        return new Replica(id(id), address, address + ";1", agent, false, OptionalLong.empty(), LogMark.NONE);
+        return new Replica(id(id), address, address + ";1", agent, false, OptionalLong.empty(), LogMark.NONE, 0);
     }
 
     private static SortedMap<BrokerId, Replica> replicas(int size) {

@@ -18,6 +18,7 @@ import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LogMark;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.SyncStateSet;
@@ -44,6 +45,8 @@ public final class FakeControllerService implements ControllerService {
     /** When set, every call gets this stage instead. */
     public volatile CompletionStage<?> next;
 
+    public volatile ConnectionId agentConnection = new ConnectionId(1);
+
     public static BrokerGroup group(long master, int masterEpoch, List<Long> inSync, int setEpoch) {
         TreeMap<BrokerId, Replica> replicas = new TreeMap<>();
         for (long id = 1; id <= 2; id++) {
@@ -56,7 +59,8 @@ public final class FakeControllerService implements ControllerService {
                             false,
                             false,
                             OptionalLong.empty(),
-                            LogMark.NONE));
+                            LogMark.NONE,
+                            0));
         }
         TreeSet<BrokerId> members = new TreeSet<>();
         inSync.forEach(id -> members.add(new BrokerId(id)));
@@ -97,7 +101,9 @@ public final class FakeControllerService implements ControllerService {
                 SlaveLag.UNKNOWN,
                 List.of(),
                 "",
-                false);
+                false,
+                "",
+                0);
         return new GroupDetails(GROUP, 0, false, Explanation.NONE, List.of(ofMaster), Optional.empty());
     }
 
@@ -177,6 +183,21 @@ public final class FakeControllerService implements ControllerService {
     @Override
     public CompletionStage<Reply<List<LogOrder>>> compareLogs(CompareLogs request) {
         return answer(request, List.of(new LogOrder(new BrokerId(2), 1, request.newestBytes())));
+    }
+
+    @Override
+    public CompletionStage<Reply<Paused>> pauseElections(PauseElections request) {
+        return answer(request, new Paused(Optional.empty(), true));
+    }
+
+    @Override
+    public CompletionStage<Reply<List<MessageLoss>>> dismissLosses(DismissLosses request) {
+        return answer(request, List.of());
+    }
+
+    @Override
+    public CompletionStage<Reply<ConnectionId>> locateTruncations(ReplicaRef request) {
+        return answer(request, agentConnection);
     }
 
     @Override

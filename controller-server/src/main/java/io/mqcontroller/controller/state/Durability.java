@@ -1,0 +1,23 @@
+package io.mqcontroller.controller.state;
+
+import java.util.List;
+
+/**
+ * Holds the broker settings that decide what a group can lose. The fields are those of {@code DurabilitySettings} in {@code
+ * truncation.proto}.
+ */
+public record Durability(
+        boolean allAck,
+        boolean syncFlush,
+        int minInSyncReplicas,
+        int inSyncReplicas,
+        boolean cleanForcibly,
+        int fileReservedHours,
+        String leaseMode,
+        boolean resendTruncated,
+        boolean aclEnabled,
+        List<String> warnings) {
+    public Durability {
+        warnings = List.copyOf(warnings);
+    }
+}

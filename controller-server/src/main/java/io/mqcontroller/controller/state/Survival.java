@@ -1,0 +1,73 @@
+package io.mqcontroller.controller.state;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Says whether every acknowledged message of a group would survive a failure now. The enums' names are codes that users rely on. */
+public record Survival(Failure failure, List<Obstacle> obstacles) {
+    public Survival {
+        obstacles = List.copyOf(obstacles);
+    }
+
+    /** Names a failure. A power cut hits all replicas, and the others hit the master. */
+    public enum Failure {
+        CRASH,
+        POWER_CUT,
+        LOST_DISK,
+        LOST_MACHINE
+    }
+
+    /** Orders the verdicts from best to worst. */
+    public enum Verdict {
+        YES,
+        UNKNOWN,
+        NO
+    }
+
+    /** Names what prevents a {@link Verdict#YES}. */
+    public enum Obstacle {
+        NO_MASTER(Verdict.UNKNOWN, "the group has no live master", ""),
+        NOT_REPORTED(Verdict.UNKNOWN, "a broker does not report its settings", ""),
+        ASYNC_REPLICATION(
+                Verdict.NO, "the master acknowledges before its slaves have a message", "allAckInSyncStateSet = true"),
+        PARTIAL_ACK(
+                Verdict.UNKNOWN,
+                "inSyncReplicas does not ensure that the next master has a message",
+                "allAckInSyncStateSet = true"),
+        ASYNC_FLUSH(Verdict.NO, "messages are acknowledged before they are on disk", "flushDiskType = SYNC_FLUSH"),
+        UNCLEAN_ELECTIONS(
+                Verdict.NO, "a replica that is out of sync can be elected", "enableElectUncleanMaster = false"),
+        NO_SLAVE_IN_SYNC(Verdict.NO, "no live slave is in sync", ""),
+        SAME_HOST(Verdict.NO, "all in-sync replicas are on one host", "");
+
+        private final Verdict verdict;
+        private final String text;
+        private final String setting;
+
+        Obstacle(Verdict verdict, String text, String setting) {
+            this.verdict = verdict;
+            this.text = text;
+            this.setting = setting;
+        }
+    }
+
+    public Verdict verdict() {
+        return obstacles.stream()
+                .map(obstacle -> obstacle.verdict)
+                .max(Comparator.naturalOrder())
+                .orElse(Verdict.YES);
+    }
+
+    /** The settings that would remove obstacles, each as {@code key = value}. */
+    public List<String> settings() {
+        return obstacles.stream()
+                .map(obstacle -> obstacle.setting)
+                .filter(setting -> !setting.isEmpty())
+                .toList();
+    }
+
+    public String text() {
+        return obstacles.stream().map(obstacle -> obstacle.text).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,107 @@
+package io.mqcontroller.server.daemon;
+
+import io.mqcontroller.controller.history.EventHistory;
+import io.mqcontroller.proto.controller.SavedHistory;
+import io.mqcontroller.server.messages.EventAnswers;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves the event history in the controller store, and restores it at startup. A thread of its own replaces the file when the
+ * history has changed, so no decision waits for it. A file that cannot be read or written never stops the controller.
+ */
+final class HistoryFile implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
+    private static final int FORMAT = 1;
+    private static final long SAVE_INTERVAL_MS = 1_000;
+    private static final long CLOSE_WAIT_MS = 1_000;
+
+    private final Path file;
+    private final LongSupplier storeNumber;
+    private final EventHistory history;
+    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread thread = new Thread(work, "history-file");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private long savedRevision;
+    private boolean failing;
+
+    private HistoryFile(Path file, LongSupplier storeNumber, EventHistory history) {
+        this.file = file;
+        this.storeNumber = storeNumber;
+        this.history = history;
+    }
+
+    /** @param storeNumber identifies the Raft store: the indexes of another store's events would hide new ones */
+    static HistoryFile open(Path store, LongSupplier storeNumber, EventHistory history) {
+        HistoryFile opened = new HistoryFile(store.resolve("history"), storeNumber, history);
+        opened.restore();
+        opened.writer.scheduleWithFixedDelay(opened::save, SAVE_INTERVAL_MS, SAVE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        return opened;
+    }
+
+    private void restore() {
+        if (!Files.exists(file)) {
+            return;
+        }
+        try {
+            SavedHistory saved = SavedHistory.parseFrom(Files.readAllBytes(file));
+            if (saved.getFormat() != FORMAT || saved.getStore() != storeNumber.getAsLong()) {
+                throw new IOException("it belongs to another Raft store, or has an unknown format");
+            }
+            history.restore(
+                    saved.getEventsList().stream().map(EventAnswers::read).toList());
+            savedRevision = history.revision();
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("event=history_not_restored file={} reason=\"{}\"", file, e.getMessage());
+        }
+    }
+
+    private void save() {
+        long revision = history.revision();
+        if (revision == savedRevision) {
+            return;
+        }
+        try {
+            SavedHistory.Builder saved =
+                    SavedHistory.newBuilder().setFormat(FORMAT).setStore(storeNumber.getAsLong());
+            history.all().forEach(seen -> saved.addEvents(EventAnswers.of(seen)));
+            Path next = file.resolveSibling("history.tmp");
+            try (FileOutputStream out = new FileOutputStream(next.toFile())) {
+                out.write(saved.build().toByteArray());
+                // Before the rename: a power cut must not replace the old history with an empty file.
+                out.getFD().sync();
+            }
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            savedRevision = revision;
+            failing = false;
+        } catch (IOException | RuntimeException e) {
+            if (!failing) {
+                LOG.warn("event=history_not_saved file={} reason=\"{}\"", file, e.toString());
+            }
+            failing = true;
+        }
+    }
+
+    /** Saves the newest events. */
+    @Override
+    public void close() {
+        writer.execute(this::save);
+        writer.shutdown();
+        try {
+            writer.awaitTermination(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -22,7 +22,7 @@ _mqctl_names() {
         # Behind a command it is not the one that says where the controllers are.
         [ $# -gt 1 ] && { [ -n "$command" ] || ask+=("$1" "$2"); } && before='' && shift ;;
       --tls) ask+=("$1") ;;
-      --dry-run | --follow | --full | --headers | --inputs | --may-lose | --troubled | --wait | --yes) ;;
+      --all | --dry-run | --follow | --full | --headers | --inputs | --may-lose | --troubled | --unclean | --wait | --yes) ;;
       -*) before=$1 ;;
       *) command="$command $1" ;;
     esac
@@ -34,7 +34,8 @@ _mqctl_names() {
     --context* | " context use" | " context remove")
       mqctl context list -o plain | cut -f2 ;;
     --group* | " group describe" | " group check" | " group elect" | " group switchover" | " group compare" | " group repair" | \
-      " group clean" | " group replace" | " group expect" | " events")
+      " group clean" | " group replace" | " group expect" | " events" | " pause" | " resume" | " group truncated list" | \
+      " group truncated show" | " group truncated export" | " group truncated resend" | " group truncated dismiss")
       mqctl "${ask[@]}" group list --timeout 1s -o plain | cut -f"$fields" | tr '\t' / ;;
     -*) ;;
     " node promote" | " node remove" | " node replace" | " node replace "* | " node transfer" | " node drain" | " node undrain")

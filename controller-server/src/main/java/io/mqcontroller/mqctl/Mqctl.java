@@ -11,12 +11,14 @@ import io.mqcontroller.mqctl.group.BalanceCommand;
 import io.mqcontroller.mqctl.group.DrainCommand;
 import io.mqcontroller.mqctl.group.EventsCommand;
 import io.mqcontroller.mqctl.group.GroupCommand;
+import io.mqcontroller.mqctl.group.PauseCommand;
 import io.mqcontroller.mqctl.node.FeaturesCommand;
 import io.mqcontroller.mqctl.node.HealthCommand;
 import io.mqcontroller.mqctl.node.LogCommand;
 import io.mqcontroller.mqctl.node.NodeCommand;
 import io.mqcontroller.mqctl.node.SecurityCommand;
 import io.mqcontroller.mqctl.node.StatusCommand;
+import io.mqcontroller.mqctl.roll.RollCommand;
 import io.mqcontroller.mqctl.snapshot.SnapshotCommand;
 import io.mqcontroller.mqctl.store.StoreCommand;
 import io.mqcontroller.mqctl.upgrade.UpgradeCommand;
@@ -57,6 +59,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             DrainCommand.Begin.class,
             DrainCommand.End.class,
             BalanceCommand.class,
+            RollCommand.class,
+            PauseCommand.Begin.class,
+            PauseCommand.End.class,
             UpgradeCommand.class,
             NodeCommand.class,
             EventsCommand.class,

@@ -1,11 +1,25 @@
 package io.mqcontroller.mqctl;
 
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Says which word of a command line is unknown, and which one is probably meant. */
 final class UnknownWord {
+    /** Words that other tools use for a command, and that no similarity of spelling would find. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "group remove",
+            "clean --all",
+            "group delete",
+            "clean --all",
+            "group lost",
+            "truncated",
+            "group failover",
+            "elect",
+            "mqctl restart",
+            "roll");
+
     private UnknownWord() {}
 
     static String message(UnmatchedArgumentException wrong) {
@@ -15,7 +29,8 @@ final class UnknownWord {
         if (word.isEmpty() || !option && command.getSubcommands().isEmpty()) {
             return wrong.getMessage();
         }
-        List<String> similar = wrong.getSuggestions();
+        String synonym = SYNONYMS.get(command.getCommandName() + " " + word);
+        List<String> similar = synonym == null ? wrong.getSuggestions() : List.of(synonym);
         return "unknown " + (option ? "option" : "command") + " \"" + word + "\""
                 + (similar.isEmpty() ? "" : "; did you mean " + similar.get(0) + "?");
     }

@@ -22,6 +22,7 @@ import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +75,7 @@ final class WatchCommand extends SessionCommand {
     /** Fills the screen from the top with what matters most; what does not fit is left out at the end. */
     private void show(Controllers controllers) throws CallException {
         TerminalSize size = session().terminalSize();
-        Screen screen = new Screen(size.rows());
+        Screen screen = new Screen(size);
         ClusterStatus status = ClusterStatus.ask(controllers);
         screen.add(session().rendered(StatusCommand.report(status), size.columns()));
         screen.add(session().rendered(groups(controllers, status, size.rows() / 3), size.columns()));
@@ -89,7 +90,7 @@ final class WatchCommand extends SessionCommand {
             // The newest first: what does not fit is left out at the end.
             List<Event> events = new ArrayList<>(Events.ask(controllers, Events.of("", limit)));
             Collections.reverse(events);
-            return EventReports.list(events, false, ZoneId.systemDefault());
+            return EventReports.brief(events, ZonedDateTime.now(ZoneId.systemDefault()));
         } catch (CallException nobody) {
             return new Report("Events").line(nobody.getMessage(), Tone.BAD);
         }

@@ -1,5 +1,8 @@
 package io.mqcontroller.mqctl;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -7,17 +10,21 @@ import io.mqcontroller.wire.client.FakeController;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
 /** Runs the command in this process, with one controller that answers as it is told. */
 final class CtlHarness implements AutoCloseable {
     private final FakeController controller;
+    private final Map<String, String> environment = new HashMap<>();
     private String output = "";
     private String errors = "";
 
     CtlHarness(Function<ClientFrame, ServerFrame.Builder> answers) {
         controller = new FakeController(answers);
+        environment.put("MQCTL_ENDPOINTS", controller.endpoint().toString());
+        environment.put("MQCTL_CONTEXTS", "nonexistent");
     }
 
     FakeController controller() {
@@ -45,7 +52,7 @@ final class CtlHarness implements AutoCloseable {
         Session session = new Session(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
-                Map.of("MQCTL_ENDPOINTS", controller.endpoint().toString(), "MQCTL_CONTEXTS", "nonexistent"),
+                environment,
                 "",
                 terminal,
                 progress);
@@ -53,6 +60,22 @@ final class CtlHarness implements AutoCloseable {
         output = out.toString(StandardCharsets.UTF_8);
         errors = err.toString(StandardCharsets.UTF_8);
         return code;
+    }
+
+    /** Runs a command whose arguments contain no spaces, and checks its exit code and parts of its output or errors. */
+    void expect(int exitCode, String command, String... parts) {
+        assertEquals(exitCode, run(command.split(" ")), () -> output + errors);
+        assertPrinted(parts);
+    }
+
+    void assertPrinted(String... parts) {
+        for (String part : parts) {
+            assertTrue((output + errors).contains(part), () -> part + " is not in:\n" + output + errors);
+        }
+    }
+
+    void setEnvironment(String name, String value) {
+        environment.put(name, value);
     }
 
     String output() {

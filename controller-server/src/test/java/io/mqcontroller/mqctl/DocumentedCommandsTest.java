@@ -60,7 +60,8 @@ class DocumentedCommandsTest {
 
     /** What stands for something is taken for it; a command without the rest is only named. */
     private static String mistakeOf(String command) {
-        String[] words = Stream.of(command.split("\\s+"))
+        String[] words = Stream.of(
+                        command.replaceAll("'[^']*'|\"[^\"]*\"", "quoted").split("\\s+"))
                 .filter(word -> !word.startsWith("["))
                 .map(word -> word.matches("ID|N|OLD|NEW") ? "1" : word)
                 .toArray(String[]::new);

@@ -14,6 +14,7 @@ import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -151,5 +152,17 @@ class GroupCheckCommandTest {
         assertEquals(1, ctl.run("group", "check", "-o", "json"));
         assertTrue(ctl.output().contains("\"ok\" : false"), ctl.output());
         assertTrue(ctl.output().contains("replica 2 is not connected to its master"), ctl.output());
+    }
+
+    @Test
+    void waitsUntilTheCheckPasses() {
+        AtomicInteger polls = new AtomicInteger();
+        try (CtlHarness waiting = new CtlHarness(request -> GroupFixtures.answer(
+                request, GroupFixtures.healthy(2).setMaster(polls.decrementAndGet() < 0 ? 1 : 0)))) {
+            polls.set(1000);
+            waiting.expect(1, "group check --wait 1ms", "timed out", "no live master");
+            polls.set(2);
+            waiting.expect(0, "group check broker-a --wait", "The only group is ok");
+        }
     }
 }

@@ -143,7 +143,7 @@ class GroupCommandTest {
 
                 ID  ADDRESS         ROLE           IN SYNC  ALIVE  HEARTBEAT   THROUGH  EPOCH  OFFSET  LAG  ELECTABLE
                 1   10.0.0.1:10911  master, agent  yes      yes    120 ms ago  n0       4      5000    -    yes
-                2   10.0.0.2:10911  slave          no       no     none yet    -        -      -       -    never heard of
+                2   10.0.0.2:10911  down           no       no     none yet    -        -      -       -    never heard of
                 """,
                 ctl.output());
         assertEquals(0, ctl.run("group", "describe", "C/broker-a", "-o", "json"));
@@ -158,7 +158,7 @@ class GroupCommandTest {
         assertEquals(0, ctl.run("group", "describe", "broker-a"));
         assertTrue(ctl.output().contains("ID  ADDRESS         ZONE    ROLE"), ctl.output());
         assertTrue(ctl.output().contains("1   10.0.0.1:10911  zone-a  master, agent"), ctl.output());
-        assertTrue(ctl.output().contains("2   10.0.0.2:10911  -       slave"), ctl.output());
+        assertTrue(ctl.output().contains("2   10.0.0.2:10911  -       down"), ctl.output());
         assertEquals(0, ctl.run("group", "describe", "broker-a", "-o", "plain"));
         assertTrue(ctl.output().contains("2\t10.0.0.2:10911\t-\t-\tslave"), ctl.output());
         groups = List.of(GROUP);
@@ -173,7 +173,7 @@ class GroupCommandTest {
         groups = List.of(GROUP.toBuilder().setReplicas(1, slave).build());
         assertEquals(0, ctl.run("group", "describe", "broker-a"));
         assertTrue(ctl.output().contains("1   10.0.0.1:10911  0         master, agent"), ctl.output());
-        assertTrue(ctl.output().contains("2   10.0.0.2:10911  none      slave"), ctl.output());
+        assertTrue(ctl.output().contains("2   10.0.0.2:10911  none      down"), ctl.output());
     }
 
     @Test
@@ -269,7 +269,8 @@ class GroupCommandTest {
         assertTrue(ctl.errors().contains("--may-lose --yes allows"), ctl.errors());
         assertEquals(0, previewElection("--may-lose"));
         assertEquals(
-                "possible: replica 2 would become master\nthe messages that replica 2 lacks would be lost\n",
+                "possible: replica 2 would become master\nthe messages that replica 2 lacks would be lost\n"
+                        + "the size of the loss is unknown: the leader lacks the offsets to compare\n",
                 ctl.output());
         assertEquals(List.of(), elections);
     }

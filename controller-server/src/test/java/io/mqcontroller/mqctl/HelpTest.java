@@ -38,7 +38,9 @@ class HelpTest {
             List<String> examples = Examples.of(name);
             assertTrue(!examples.isEmpty(), name + " has no example");
             for (String example : examples) {
-                root.parseArgs(example.substring("mqctl ".length()).split(" "));
+                root.parseArgs(example.substring("mqctl ".length())
+                        .replaceAll("'[^']*'", "quoted")
+                        .split(" "));
                 assertTrue(command.getUsageMessage().contains("\n  " + example + "\n"), example);
             }
         }

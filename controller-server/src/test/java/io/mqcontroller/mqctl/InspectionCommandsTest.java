@@ -249,6 +249,7 @@ class InspectionCommandsTest {
     void valuesThatDifferAreShownForEachController() {
         assertEquals(0, ctl.run("config", "diff"));
         otherValue = "2000";
+        ctl.expect(0, "config diff --ignore raftElectionTimeoutMs");
         assertEquals(1, ctl.run("config", "diff", "-o", "plain"));
         assertEquals("raftElectionTimeoutMs\t2000\t1000\n", ctl.output());
     }
@@ -290,5 +291,10 @@ class InspectionCommandsTest {
 
     private static String text(ZipFile zip, String name) throws IOException {
         return new String(zip.getInputStream(zip.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aWordOfOtherToolsGetsTheRightHint() {
+        ctl.expect(2, "group remove broker-a", "did you mean clean --all?");
     }
 }

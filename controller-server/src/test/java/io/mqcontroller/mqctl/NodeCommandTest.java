@@ -138,4 +138,13 @@ class NodeCommandTest {
         assertEquals(4, ctl.run("node", "replace", "n0", "n2", "--dry-run"));
         assertEquals(List.of(), changes);
     }
+
+    @Test
+    void addWaitsForAControllerThatDoesNotListenYet() {
+        String refusal = "NOT_ADMITTED: n3 at h:1 could not be asked: finishConnect(..) failed with error(-111)";
+        try (CtlHarness early = new CtlHarness(request -> FakeController.status(StatusCode.CHANGE_REFUSED, refusal))) {
+            early.expect(4, "node add n3 --address h:1", "cannot connect to n3 at h:1; start that controller");
+            early.expect(1, "node add n3 --address h:1 --wait 1ms", "timed out", "cannot connect");
+        }
+    }
 }

@@ -105,7 +105,7 @@ class SwitchOverCommandTest {
         assertEquals("possible: writes would pause until replica 2 has caught up; it lags by 70 bytes\n", ctl.output());
         assertEquals(4, ctl.run("group", "switchover", "broker-a", "--to", "3", "--dry-run"));
         assertEquals(4, ctl.run("group", "switchover", "broker-a", "--to", "9", "--dry-run"));
-        assertEquals(2, ctl.run("group", "switchover", "broker-a"));
+        assertEquals(2, ctl.run("group", "switchover"));
         assertEquals(List.of(), asked);
     }
 

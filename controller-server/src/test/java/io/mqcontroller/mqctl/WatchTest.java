@@ -18,6 +18,8 @@ import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -120,5 +122,30 @@ class WatchTest {
         assertEquals(4, history.get());
         assertEquals(1, ctl.errors().lines().count(), ctl.errors());
         assertTrue(ctl.errors().contains("not now"), ctl.errors());
+    }
+
+    @Test
+    void longEventsFitAnOrdinaryTerminal() {
+        EventsReply.Builder events = EventsReply.newBuilder();
+        for (int i = 1; i <= 30; i++) {
+            events.addEventsBuilder()
+                    .setIndex(i)
+                    .setAtWallMs(i)
+                    .setKind(EventKind.SYNC_STATE_SET_CHANGED)
+                    .setGroup(GroupFixtures.GROUP)
+                    .setSyncStateSetEpoch(i)
+                    .setCause("operator")
+                    .setAskedBy("192.168.100.200:41812");
+        }
+        try (CtlHarness small = new CtlHarness(request -> request.getOperator().hasEvents()
+                ? GroupFixtures.ok().setOperator(OperatorReply.newBuilder().setEvents(events))
+                : answer(request))) {
+            Map.of("LINES", "24", "COLUMNS", "80", "NO_COLOR", "1").forEach(small::setEnvironment);
+            assertEquals(0, small.runLive("watch", "--count", "1", "--interval", "1ms"));
+            List<String> lines = small.output().replace(CLEAR, "").lines().toList();
+            assertEquals(23, lines.size(), small::output);
+            assertTrue(lines.stream().allMatch(line -> line.length() <= 80), small::output);
+            small.assertPrinted("n0", "epoch 30", "192.168.100.200:41812");
+        }
     }
 }

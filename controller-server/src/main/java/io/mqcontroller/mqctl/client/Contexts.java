@@ -46,7 +46,14 @@ public final class Contexts {
         if (!given.isEmpty()) {
             return Path.of(given);
         }
-        return (configHome.isEmpty() ? Path.of(userHome, ".config") : Path.of(configHome)).resolve("mqctl/contexts");
+        if (!configHome.isEmpty()) {
+            return Path.of(configHome, "mqctl/contexts");
+        }
+        String home = environment.getOrDefault("HOME", "");
+        Path ofAccount = Path.of(userHome, ".config/mqctl/contexts");
+        Path inHome = home.isEmpty() ? ofAccount : Path.of(home, ".config/mqctl/contexts");
+        // Earlier releases ignored HOME, and their file stays in use.
+        return !Files.exists(inHome) && Files.exists(ofAccount) ? ofAccount : inHome;
     }
 
     static Contexts read(Path file) throws CallException {

@@ -248,6 +248,11 @@ public final class Session {
         }
     }
 
+    /** For output that is too large for a report. */
+    public PrintStream out() {
+        return out;
+    }
+
     /** Where mistakes and progress go. */
     public PrintStream err() {
         return err;

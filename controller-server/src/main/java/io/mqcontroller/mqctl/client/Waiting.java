@@ -57,12 +57,13 @@ public final class Waiting {
      */
     public void until(Step step, Duration atMost, String otherwise) throws CallException {
         onInterrupt.during(() -> otherwise, () -> {
-            lookAgainAndAgain(step, atMost, otherwise);
+            poll(step, atMost, otherwise);
             return true;
         });
     }
 
-    private void lookAgainAndAgain(Step step, Duration atMost, String otherwise) throws CallException {
+    /** Like {@link #until}, for a caller that handles Ctrl-C itself. */
+    public void poll(Step step, Duration atMost, String otherwise) throws CallException {
         long deadlineNanos = System.nanoTime() + atMost.toNanos();
         for (Optional<String> left = step.look(); left.isPresent(); left = step.look()) {
             say(left.get());
@@ -84,7 +85,8 @@ public final class Waiting {
         }
     }
 
-    private void say(String progress) {
+    /** Shows progress if a person is watching. */
+    public void say(String progress) {
         if (terminal && !progress.equals(said)) {
             said = progress;
             err.println(progress);

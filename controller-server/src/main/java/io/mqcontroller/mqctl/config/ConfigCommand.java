@@ -137,6 +137,13 @@ public final class ConfigCommand extends CommandGroup {
                 description = "Also compare with this file.")
         private Path file;
 
+        @Option(
+                names = "--ignore",
+                paramLabel = "KEY",
+                split = ",",
+                description = "Keys that are meant to differ, such as the ports of controllers on one host.")
+        private List<String> ignored = List.of();
+
         @Override
         public Integer call() throws CallException {
             Map<String, Map<String, String>> all = new LinkedHashMap<>();
@@ -186,10 +193,11 @@ public final class ConfigCommand extends CommandGroup {
             return all;
         }
 
-        private static List<String> differing(Map<String, Map<String, String>> all) {
+        private List<String> differing(Map<String, Map<String, String>> all) {
             Set<String> keys = new TreeSet<>();
             all.values().forEach(values -> keys.addAll(values.keySet()));
             keys.removeAll(OWN);
+            ignored.forEach(keys::remove);
             return keys.stream()
                     .filter(key -> all.values().stream()
                                     .map(values -> values.getOrDefault(key, ""))
@@ -199,7 +207,7 @@ public final class ConfigCommand extends CommandGroup {
                     .toList();
         }
 
-        private static Report report(Map<String, Map<String, String>> all) {
+        private Report report(Map<String, Map<String, String>> all) {
             List<String> heads = new ArrayList<>(List.of("KEY"));
             heads.addAll(all.keySet());
             Table table = new Table(heads.toArray(new String[0]));

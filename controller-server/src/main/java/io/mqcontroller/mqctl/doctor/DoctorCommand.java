@@ -2,22 +2,29 @@ package io.mqcontroller.mqctl.doctor;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.config.ConfigInForce;
+import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.ReplicaRelease;
 import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DiagnosticsRequest;
 import io.mqcontroller.proto.controller.DiagnosticsText;
+import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.SecurityReply;
+import io.mqcontroller.proto.controller.SecurityRequest;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.Controllers.Answer;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code mqctl doctor}: checks everything at once, and names the remedy of what is not well. */
 @Command(
@@ -25,10 +32,15 @@ import picocli.CommandLine.Command;
         description = {
             "Checks controllers, groups, versions, clocks, configuration, disks and limits, and suggests a"
                     + " fix for each problem.",
+            "Warns of unsafe or misspelt durability settings, replicas on one host, missing authentication,"
+                    + " forgotten drains and flapping.",
             "Exit codes: 0 no problem was found, 1 action is needed."
         })
 public final class DoctorCommand extends SessionCommand {
     private static final String METRICS = "metrics.txt";
+
+    @Option(names = "--strict", description = "Treat warnings as problems.")
+    private boolean strict;
 
     @Override
     public Integer call() throws CallException {
@@ -46,25 +58,58 @@ public final class DoctorCommand extends SessionCommand {
         Diagnosis diagnosis = new Diagnosis(
                 cluster, metrics(controllers, answering, ids), configurations(controllers, answering, ids));
         List<Finding> findings = new ArrayList<>(diagnosis.findings());
-        if (cluster.leads()) {
-            findings.addAll(releases(controllers));
+        cluster.leader().ifPresent(leader -> findings.addAll(brokers(controllers, leader.getWallMs())));
+        findings.addAll(security(controllers, answering, ids));
+        if (strict) {
+            findings.replaceAll(Finding::strict);
         }
         session().print(Finding.report("Doctor", findings, session().isForScripts()));
         return Finding.exitCode(findings);
     }
 
-    private static List<Finding> releases(Controllers controllers) {
+    private static List<Finding> brokers(Controllers controllers, long nowWallMs) {
         try {
-            return ReplicaRelease.warnings(ReplicaRelease.ofAll(controllers)).stream()
-                    .map(warning -> new Finding(
-                            "brokers",
-                            warning,
-                            "run a tested RocketMQ release, or upgrade the agent; mqctl features lists the versions"))
-                    .toList();
+            List<GroupDetails> groups = Groups.all(controllers, "");
+            List<Finding> findings = new ArrayList<>(new GroupRisks(groups, nowWallMs).findings());
+            for (String warning : ReplicaRelease.warnings(ReplicaRelease.of(groups))) {
+                findings.add(new Finding(
+                        "brokers",
+                        warning,
+                        "run a tested RocketMQ release, or upgrade the agent; mqctl features lists the versions"));
+            }
+            return findings;
         } catch (CallException e) {
             return List.of(new Finding(
                     "brokers", "cannot read the brokers' RocketMQ versions: " + e.getMessage(), "mqctl status"));
         }
+    }
+
+    private static List<Finding> security(Controllers controllers, List<Endpoint> whom, Map<Endpoint, String> ids) {
+        Map<String, List<String>> gaps = new LinkedHashMap<>();
+        for (Answer answer : controllers.askEach(whom, () -> ClientFrame.newBuilder()
+                .setOperator(OperatorRequest.newBuilder().setSecurity(SecurityRequest.getDefaultInstance())))) {
+            gapOf(answer).ifPresent(gap -> gaps.computeIfAbsent(gap, same -> new ArrayList<>())
+                    .add(ids.get(answer.endpoint())));
+        }
+        return gaps.isEmpty()
+                ? List.of(new Finding("security", "authentication and TLS are enforced", ""))
+                : gaps.entrySet().stream()
+                        .map(gap -> Finding.warn(
+                                "security",
+                                String.join(", ", gap.getValue()) + ": " + gap.getKey(),
+                                "see mqctl security, and docs/security.md"))
+                        .toList();
+    }
+
+    private static Optional<String> gapOf(Answer answer) {
+        if (!Controllers.isOk(answer)) {
+            return Optional.of("the security settings cannot be read");
+        }
+        SecurityReply security = answer.frame().getOperator().getSecurity();
+        if (!security.getInForce()) {
+            return Optional.of("authentication is not enforced, so any client can change masters");
+        }
+        return security.getTlsDemanded() ? Optional.empty() : Optional.of("TLS is not enforced");
     }
 
     private static Map<String, MetricsText> metrics(

@@ -14,14 +14,32 @@ import java.util.Map;
  *
  * @param what was looked at
  * @param remedy what to do; empty: all is well
+ * @param warning a risk that the operator may have accepted, so that it does not fail the check
  */
-record Finding(String what, String found, String remedy) {
+record Finding(String what, String found, String remedy, boolean warning) {
     /** What people read instead of these values of {@code what}, which scripts depend on. */
     private static final Map<String, String> LABELS = Map.of(
             "synced writes", "fsync latency",
             "free room", "disk space",
             "one decision", "commit latency",
             "many at once", "throughput");
+
+    Finding(String what, String found, String remedy) {
+        this(what, found, remedy, false);
+    }
+
+    static Finding warn(String what, String found, String remedy) {
+        return new Finding(what, found, remedy, true);
+    }
+
+    /** The same finding, but a warning fails the check. */
+    Finding strict() {
+        return new Finding(what, found, remedy);
+    }
+
+    private boolean passes() {
+        return isWell() || warning;
+    }
 
     /** @param remedy of what is not well */
     static Finding of(String what, boolean well, String found, String remedy) {
@@ -34,7 +52,7 @@ record Finding(String what, String found, String remedy) {
 
     /** 0: all is well; 1: something is to do. */
     static int exitCode(List<Finding> findings) {
-        return (findings.stream().allMatch(Finding::isWell) ? ExitCode.OK : ExitCode.FAILED).number();
+        return (findings.stream().allMatch(Finding::passes) ? ExitCode.OK : ExitCode.FAILED).number();
     }
 
     /** All findings, what is to do first. */
@@ -42,28 +60,36 @@ record Finding(String what, String found, String remedy) {
         Report report = new Report(kind);
         Table table = new Table("STATE", "ABOUT", "FOUND", "REMEDY");
         List<Object> fields = new ArrayList<>();
-        findings.stream().sorted(Comparator.comparing(Finding::isWell)).forEach(finding -> {
-            String state = finding.isWell() ? "ok" : "to do";
-            table.row(state, finding.what(), finding.found(), finding.isWell() ? Table.NOTHING : finding.remedy());
-            fields.add(Report.object(
-                    "ok",
-                    finding.isWell(),
-                    "about",
-                    finding.what(),
-                    "found",
-                    finding.found(),
-                    "remedy",
-                    finding.isWell() ? null : finding.remedy()));
-            report.line(
-                    String.format(
-                            "%-5s  %s: %s",
-                            state, LABELS.getOrDefault(finding.what(), finding.what()), finding.found()),
-                    finding.isWell() ? Tone.GOOD : Tone.WARNING);
-            if (!finding.isWell()) {
-                report.line("       -> " + finding.remedy());
-            }
-        });
-        report.field("ok", findings.stream().allMatch(Finding::isWell)).field("findings", fields);
+        findings.stream()
+                .sorted(Comparator.comparing(Finding::passes).thenComparing(Finding::isWell))
+                .forEach(finding -> {
+                    String state = finding.isWell() ? "ok" : finding.warning ? "warn" : "to do";
+                    table.row(
+                            state,
+                            finding.what(),
+                            finding.found(),
+                            finding.isWell() ? Table.NOTHING : finding.remedy());
+                    fields.add(Report.object(
+                            "ok",
+                            finding.passes(),
+                            "about",
+                            finding.what(),
+                            "found",
+                            finding.found(),
+                            "remedy",
+                            finding.isWell() ? null : finding.remedy(),
+                            "warning",
+                            finding.warning));
+                    report.line(
+                            String.format(
+                                    "%-5s  %s: %s",
+                                    state, LABELS.getOrDefault(finding.what(), finding.what()), finding.found()),
+                            finding.isWell() ? Tone.GOOD : Tone.WARNING);
+                    if (!finding.isWell()) {
+                        report.line("       -> " + finding.remedy());
+                    }
+                });
+        report.field("ok", findings.stream().allMatch(Finding::passes)).field("findings", fields);
         return forScripts ? report.table(table) : report;
     }
 }

@@ -4,10 +4,12 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -19,6 +21,9 @@ import java.util.stream.Collectors;
 /** Renders events of the history as text and fields. */
 public final class EventReports {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
+
+    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss");
+    private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("MM-dd HH:mm");
 
     /** Those that say who has which role in a group. */
     private static final Set<EventKind> ROLES = EnumSet.of(
@@ -36,7 +41,8 @@ public final class EventReports {
      * @param zone in which times are shown to people
      */
     public static Report list(List<Event> events, boolean inputs, ZoneId zone) {
-        Table table = new Table("TIME", "INDEX", "EVENT", "GROUP", "CHANGE", "CAUSE", "TOOK");
+        Table table =
+                new Table("TIME", "INDEX", "EVENT", "GROUP", "CHANGE", "CAUSE", "TOOK").dropIfNarrow("INDEX", "TOOK");
         List<Object> fields = new ArrayList<>();
         for (Event event : events) {
             table.row(
@@ -44,7 +50,7 @@ public final class EventReports {
                     event.getIndex(),
                     kindOf(event),
                     event.hasGroup() ? Groups.name(event.getGroup()) : "-",
-                    changeOf(event),
+                    changeCell(event),
                     event.getUnclean() ? Cell.of(event.getCause() + ", UNCLEAN", Tone.BAD) : causeOf(event),
                     event.hasDurationMs() ? Cell.duration(event.getDurationMs()) : "-");
             if (inputs) {
@@ -56,14 +62,59 @@ public final class EventReports {
         return events.isEmpty() ? report.line("No events are recorded.") : report;
     }
 
+    /** Events in two columns, which fit any terminal. Those of earlier days show their date. */
+    public static Report brief(List<Event> events, ZonedDateTime now) {
+        Table table = new Table("TIME", "EVENT");
+        for (Event event : events) {
+            ZonedDateTime at = Instant.ofEpochMilli(event.getAtWallMs()).atZone(now.getZone());
+            String time = (at.toLocalDate().equals(now.toLocalDate()) ? TODAY : EARLIER).format(at);
+            table.row(event.getAtWallMs() == 0 ? Table.NOTHING : time, Cell.of(sentence(event), toneOf(event)));
+        }
+        Report report = new Report("Events").table(table);
+        return events.isEmpty() ? report.line("No events are recorded.") : report;
+    }
+
     /** One event as a line. */
     public static Report line(Event event, ZoneId zone) {
-        String group = event.hasGroup() ? Groups.name(event.getGroup()) + ": " : "";
-        String took = event.hasDurationMs() ? ", took " + event.getDurationMs() + " ms" : "";
         return new Report("Event")
                 .field("event", fields(event))
-                .line(timeOf(event, zone).shown() + "  " + kindOf(event) + "  " + group + changeOf(event) + " ("
-                        + causeOf(event) + took + ")");
+                .line(timeOf(event, zone).shown() + "  " + sentence(event));
+    }
+
+    private static String sentence(Event event) {
+        String group = event.hasGroup() ? Groups.name(event.getGroup()) + ": " : "";
+        String took = event.hasDurationMs() ? ", took " + event.getDurationMs() + " ms" : "";
+        if (isTimed(event)) {
+            took = "; " + timing(event);
+        }
+        return kindOf(event) + "  " + group + changeOf(event) + " (" + causeOf(event)
+                + (event.getUnclean() ? ", UNCLEAN" : "") + took + ")";
+    }
+
+    private static Tone toneOf(Event event) {
+        return event.getUnclean() || event.getKind() == EventKind.MESSAGES_LOST ? Tone.BAD : Tone.NONE;
+    }
+
+    private static Cell changeCell(Event event) {
+        return new Cell(changeOf(event) + (isTimed(event) ? "; " + timing(event) : ""), changeOf(event), toneOf(event));
+    }
+
+    private static boolean isTimed(Event event) {
+        return event.hasDetectionMs() || event.hasWritesPausedMs();
+    }
+
+    private static String timing(Event event) {
+        List<String> parts = new ArrayList<>();
+        if (event.hasDetectionMs()) {
+            parts.add("detection " + Units.duration(event.getDetectionMs()));
+        }
+        if (event.hasDurationMs()) {
+            parts.add("election " + Units.duration(event.getDurationMs()));
+        }
+        if (event.hasWritesPausedMs()) {
+            parts.add("writes paused " + Units.duration(event.getWritesPausedMs()));
+        }
+        return String.join(", ", parts);
     }
 
     private static String causeOf(Event event) {
@@ -94,7 +145,13 @@ public final class EventReports {
                         + event.getSyncStateSetEpoch();
             case REPLICA_DRAINED, REPLICA_UNDRAINED ->
                 event.getBrokerId() == 0 ? event.getWhat() : "replica " + event.getBrokerId();
-            case MEMBERS_CHANGED -> event.getWhat();
+            case MEMBERS_CHANGED,
+                    MESSAGES_LOST,
+                    LOSS_RESOLVED,
+                    TAIL_TRUNCATED,
+                    ELECTIONS_PAUSED,
+                    ELECTIONS_RESUMED,
+                    UNRECOGNIZED -> event.getWhat();
             case CONFIG_CHANGED ->
                 event.getController() + ": " + event.getKey() + " " + event.getValueBefore() + " -> "
                         + event.getValue();
@@ -165,7 +222,13 @@ public final class EventReports {
                 "valueBefore",
                 event.getKey().isEmpty() ? null : event.getValueBefore(),
                 "value",
-                event.getKey().isEmpty() ? null : event.getValue());
+                event.getKey().isEmpty() ? null : event.getValue(),
+                "causeCode",
+                orNull(event.getCauseCode()),
+                "detectionMs",
+                event.hasDetectionMs() ? event.getDetectionMs() : null,
+                "writesPausedMs",
+                event.hasWritesPausedMs() ? event.getWritesPausedMs() : null);
     }
 
     private static String orNull(String text) {

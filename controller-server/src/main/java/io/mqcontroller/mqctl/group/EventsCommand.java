@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "events",
         description = {
-            "Shows the history of elections, SyncStateSet changes and operator actions, with their cause and"
+            "Shows the history of elections, SyncStateSet changes, losses and operator actions, with their cause and"
                     + " duration.",
-            "Each controller keeps the events since its own start; this command merges them."
+            "Each controller keeps its newest events across restarts; this command merges them."
         })
 public final class EventsCommand extends SessionCommand {
     private static final int DEFAULT_LIMIT = 50;

@@ -2,21 +2,18 @@ package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.report.Cell;
+import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
-import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.LagSource;
-import io.mqcontroller.proto.controller.ReplicaDetails;
-import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,7 +39,7 @@ final class GroupCheckCommand extends SessionCommand {
                 "The maximum age of a heartbeat, and the maximum time since a slave was last caught up.",
                 "Default: 5s."
             })
-    private Duration maxAge = Duration.ofSeconds(5);
+    private Duration maxAge = GroupCheck.DEFAULT.maxAge();
 
     @Option(
             names = "--max-behind",
@@ -51,7 +48,18 @@ final class GroupCheckCommand extends SessionCommand {
                 "The maximum lag of a slave, in messages. Applies only if the master runs the agent.",
                 "Default: 1000."
             })
-    private long maxBehind = 1000;
+    private long maxBehind = GroupCheck.DEFAULT.maxBehind();
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            arity = "0..1",
+            fallbackValue = "5m",
+            converter = Session.TimeConverter.class,
+            description = "Wait up to TIME until the check passes, and show progress. Default TIME: 5m.")
+    private Duration atMost = Duration.ZERO;
+
+    private List<GroupDetails> groups = List.of();
 
     @Override
     public Integer call() throws CallException {
@@ -59,8 +67,13 @@ final class GroupCheckCommand extends SessionCommand {
             throw new CallException(ExitCode.USAGE, "--max-behind must be 0 or more");
         }
         Controllers controllers = session().controllers();
-        List<GroupDetails> groups =
-                name.isEmpty() ? Groups.all(controllers, "") : List.of(Groups.named(controllers, name));
+        if (atMost.isZero()) {
+            poll(controllers);
+        } else {
+            session()
+                    .waiting()
+                    .until(Waiting.patiently(() -> poll(controllers)), atMost, "see mqctl group list --troubled");
+        }
         Report report = new Report("GroupCheck");
         Table table = new Table("GROUP", "TROUBLE");
         List<Object> fields = new ArrayList<>();
@@ -94,56 +107,18 @@ final class GroupCheckCommand extends SessionCommand {
         return (allWell ? ExitCode.OK : ExitCode.FAILED).number();
     }
 
-    private List<String> troublesOf(GroupDetails group) {
-        List<String> troubles = new ArrayList<>();
-        switch (GroupReports.stateOf(group)) {
-            case NEW -> troubles.add("the group has not elected its first master yet");
-            case NO_MASTER -> troubles.add("the group has no live master");
-            default -> {
-                // Its replicas tell.
-            }
-        }
-        if (!group.getTrouble().isEmpty()) {
-            troubles.add(group.getTrouble());
-        }
-        for (ReplicaDetails replica : group.getReplicasList()) {
-            String trouble = troubleOf(group, replica);
-            if (!trouble.isEmpty()) {
-                troubles.add("replica " + replica.getBrokerId() + " " + trouble);
-            }
-        }
-        return troubles;
+    /** Reads the groups, and returns the first reason why the check fails. */
+    private Optional<String> poll(Controllers controllers) throws CallException {
+        groups = name.isEmpty() ? Groups.all(controllers, "") : List.of(Groups.named(controllers, name));
+        return groups.isEmpty()
+                ? Optional.of("no group has registered yet")
+                : groups.stream()
+                        .flatMap(group -> troublesOf(group).stream()
+                                .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble))
+                        .findFirst();
     }
 
-    /** The first thing that is wrong with it: the others follow from that, as a rule. */
-    private String troubleOf(GroupDetails group, ReplicaDetails replica) {
-        if (replica.getSilentMs() < 0) {
-            return "has not sent a heartbeat";
-        } else if (!replica.getAlive() || replica.getSilentMs() > maxAge.toMillis()) {
-            return "sent its last heartbeat "
-                    + Cell.duration(replica.getSilentMs()).shown() + " ago";
-        } else if (replica.getBrokerId() == group.getMaster() || group.getMaster() == 0) {
-            return "";
-        }
-        SlaveLag lag = SlaveLagText.of(group, replica);
-        if (lag.getAheadBytes() > 0) {
-            return "has diverged from its master: its commit log is longer by "
-                    + Cell.bytes(lag.getAheadBytes()).shown();
-        } else if (lag.getSource() == LagSource.NOT_CONNECTED) {
-            return "is not connected to its master";
-        } else if (!lag.hasBytes()) {
-            return "has an unknown lag";
-        } else if (lag.getMessages() > maxBehind) {
-            return "lags by " + Plural.count(lag.getMessages(), "message");
-        } else if (lag.getMs() > maxAge.toMillis()) {
-            return "was last caught up " + Cell.duration(lag.getMs()).shown() + " ago, and lags by "
-                    + Cell.bytes(lag.getBytes()).shown();
-        }
-        boolean inPlace = replica.getLearner() || group.getSyncStateSetList().contains(replica.getBrokerId());
-        if (!inPlace) {
-            return "is not in the SyncStateSet, so it cannot take over";
-        }
-        boolean unfit = GroupReports.lacksSuccessor(group) && !replica.getLearner();
-        return unfit ? "is unfit to take over, and no other slave is fit; see mqctl group describe" : "";
+    private List<String> troublesOf(GroupDetails group) {
+        return new GroupCheck(maxAge, maxBehind).troublesOf(group, replica -> true);
     }
 }

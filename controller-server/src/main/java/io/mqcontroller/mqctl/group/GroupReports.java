@@ -1,12 +1,18 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.mqctl.group.truncated.Loss;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
+import io.mqcontroller.mqctl.report.Pauses;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
+import io.mqcontroller.mqctl.report.Units;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.ArrayList;
@@ -49,7 +55,7 @@ public final class GroupReports {
         if (master.isEmpty() || !master.get().getAlive()) {
             return group.getEverElected() ? State.NO_MASTER : State.NEW;
         }
-        if (group.getProblem().getCode().equals("MASTER_NOT_CONFIRMED")) {
+        if (replicaProblem(group).getCode().equals("MASTER_NOT_CONFIRMED")) {
             return State.NO_MASTER;
         }
         boolean whole = group.getReplicasList().stream()
@@ -62,10 +68,15 @@ public final class GroupReports {
 
     /** Whether the leader finds no slave that is alive, in sync and fit. */
     static boolean lacksSuccessor(GroupDetails group) {
-        return group.getProblem().getCode().equals("NO_OTHER_IN_SYNC");
+        return replicaProblem(group).getCode().equals("NO_OTHER_IN_SYNC");
     }
 
-    static Optional<ReplicaDetails> masterOf(GroupDetails group) {
+    /** The worst problem apart from losses and pauses. Older leaders know neither, and report only one problem. */
+    private static GroupProblem replicaProblem(GroupDetails group) {
+        return group.hasReplicaProblem() ? group.getReplicaProblem() : group.getProblem();
+    }
+
+    public static Optional<ReplicaDetails> masterOf(GroupDetails group) {
         return group.getReplicasList().stream()
                 .filter(replica -> replica.getBrokerId() == group.getMaster())
                 .findFirst();
@@ -77,7 +88,7 @@ public final class GroupReports {
     }
 
     /** The host of its address. */
-    static String machineOf(ReplicaDetails replica) {
+    public static String machineOf(ReplicaDetails replica) {
         String address = replica.getAddress();
         return address.substring(0, Math.max(0, address.lastIndexOf(':')));
     }
@@ -207,11 +218,37 @@ public final class GroupReports {
         group.getReplicasList().stream()
                 .filter(ReplicaDetails::getLacksBacklog)
                 .forEach(replica -> report.line(missingBeginning(replica) + " while it is master", Tone.WARNING));
+        describeIncidents(report, group);
         report.table(replicas(group));
+        DurabilityReports.addTo(report, group);
         if (group.hasProblem()) {
             Problems.addSteps(report, group.getProblem());
         }
         return report;
+    }
+
+    private static void describeIncidents(Report report, GroupDetails group) {
+        if (!replicaProblem(group).getCode().equals(group.getProblem().getCode())) {
+            report.line(
+                    replicaProblem(group).getText(),
+                    Problems.toneOf(replicaProblem(group).getSeverity()));
+        }
+        Loss.recordedIn(group).forEach(loss -> report.line(loss.line()));
+        if (group.hasPause()) {
+            report.line(Pauses.line(group.getPause()));
+        }
+        if (group.getFlapping().getFlapping()) {
+            report.line(flapping(group.getFlapping()), Tone.WARNING);
+        }
+    }
+
+    /** Says how often the master was lost, and what the leader does about it. */
+    public static String flapping(Flapping flapping) {
+        return "the master was lost " + Plural.count(flapping.getElections(), "time") + " within "
+                + Units.duration(flapping.getWindowMs())
+                + (flapping.getBackoffMs() == 0
+                        ? ""
+                        : "; a late master now gets " + Units.duration(flapping.getBackoffMs()) + " more");
     }
 
     private static void describeFitness(Report report, ReplicaDetails replica) {
@@ -267,9 +304,7 @@ public final class GroupReports {
                     replica.getAddress(),
                     replica.getZone().isEmpty() ? Table.NOTHING : replica.getZone(),
                     priority(replica, preferring),
-                    roleOf(group, replica)
-                            + (replica.getAgent() ? ", agent" : "")
-                            + (replica.getDrained() ? ", drained" : ""),
+                    roleCell(group, replica),
                     yesOrNo(group.getSyncStateSetList().contains(replica.getBrokerId())),
                     replica.getAlive() ? Cell.of("yes", Tone.GOOD) : Cell.of("no", Tone.BAD),
                     heartbeat(replica),
@@ -308,6 +343,14 @@ public final class GroupReports {
                         Cell.duration(replica.getSilentMs()).shown() + " ago",
                         Long.toString(replica.getSilentMs()),
                         Tone.NONE);
+    }
+
+    /** A replica that is down has no role, unless it is still recorded as master. Scripts get one of the usual values. */
+    private static Cell roleCell(GroupDetails group, ReplicaDetails replica) {
+        String role = roleOf(group, replica);
+        String traits = (replica.getAgent() ? ", agent" : "") + (replica.getDrained() ? ", drained" : "");
+        boolean down = !replica.getAlive() && replica.getBrokerId() != group.getMaster();
+        return new Cell((down ? "down" : role) + traits, role + traits, Tone.NONE);
     }
 
     private static String roleOf(GroupDetails group, ReplicaDetails replica) {
@@ -350,7 +393,27 @@ public final class GroupReports {
                 "replicas",
                 replicas,
                 "problem",
-                group.hasProblem() ? Problems.fields(group.getProblem()) : null);
+                group.hasProblem() ? Problems.fields(group.getProblem()) : null,
+                "losses",
+                Loss.recordedIn(group).stream().map(Loss::fields).toList(),
+                "pause",
+                group.hasPause() ? Pauses.fields(group.getPause()) : null,
+                "survives",
+                group.getSurvivesList().stream().map(DurabilityReports::fields).toList(),
+                "flapping",
+                group.hasFlapping() ? fields(group.getFlapping()) : null);
+    }
+
+    private static Object fields(Flapping flapping) {
+        return Report.object(
+                "flapping",
+                flapping.getFlapping(),
+                "elections",
+                flapping.getElections(),
+                "windowMs",
+                flapping.getWindowMs(),
+                "backoffMs",
+                flapping.getBackoffMs());
     }
 
     private static Object fields(GroupDetails group, ReplicaDetails replica) {
@@ -416,7 +479,11 @@ public final class GroupReports {
                 "rejectedCopies",
                 replica.getRejectedCopiesList(),
                 "cutOff",
-                replica.getCutOff().isEmpty() ? null : replica.getCutOff());
+                replica.getCutOff().isEmpty() ? null : replica.getCutOff(),
+                "durability",
+                replica.hasDurability() ? DurabilityReports.fields(replica.getDurability()) : null,
+                "drainedSince",
+                Problems.time(replica.getDrainedAtWallMs()));
     }
 
     /** Null where no agent of a master says so. */

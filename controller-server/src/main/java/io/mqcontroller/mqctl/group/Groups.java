@@ -27,7 +27,7 @@ public final class Groups {
      *
      * @throws CallException if there is none, or if it could be several
      */
-    static GroupDetails named(Controllers controllers, String name) throws CallException {
+    public static GroupDetails named(Controllers controllers, String name) throws CallException {
         int slash = name.indexOf('/');
         List<GroupDetails> found = ask(
                 controllers,
@@ -48,7 +48,7 @@ public final class Groups {
         return found.get(0);
     }
 
-    static String name(GroupName group) {
+    public static String name(GroupName group) {
         return group.getCluster() + "/" + group.getBrokerName();
     }
 

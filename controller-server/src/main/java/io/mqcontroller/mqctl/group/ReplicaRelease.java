@@ -21,8 +21,12 @@ public record ReplicaRelease(GroupName group, long brokerId, String address, Str
 
     /** Asks the leader for the releases of all replicas, ordered by group and id. */
     public static List<ReplicaRelease> ofAll(Controllers controllers) throws CallException {
+        return of(Groups.all(controllers, ""));
+    }
+
+    public static List<ReplicaRelease> of(List<GroupDetails> groups) {
         List<ReplicaRelease> releases = new ArrayList<>();
-        for (GroupDetails group : Groups.all(controllers, "")) {
+        for (GroupDetails group : groups) {
             for (ReplicaDetails replica : group.getReplicasList()) {
                 releases.add(new ReplicaRelease(
                         group.getGroup(),

@@ -14,7 +14,9 @@ import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,7 +40,13 @@ final class SwitchOverCommand extends SessionCommand {
     @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
     private String name;
 
-    @Option(names = "--to", paramLabel = "ID", required = true, description = "The id of the new master.")
+    @Option(
+            names = "--to",
+            paramLabel = "ID",
+            description =
+                    "The id of the new master. Default: the eligible slave with the best priority, then the least lag.")
+    private Long to;
+
     private long target;
 
     @Option(
@@ -72,6 +80,7 @@ final class SwitchOverCommand extends SessionCommand {
             throw new CallException(ExitCode.USAGE, "--may-lose can lose acknowledged messages; add --yes to confirm");
         }
         GroupDetails group = Groups.named(session().controllers(), name);
+        target = to == null ? bestSlave(group) : to;
         if (dryRun) {
             session().print(foresee(group));
             return ExitCode.OK.number();
@@ -91,6 +100,22 @@ final class SwitchOverCommand extends SessionCommand {
                         .line((done.getChanged() ? "switched over: " : "unchanged: ") + "broker " + view.getMaster()
                                 + " is master under masterEpoch " + view.getMasterEpoch()));
         return ExitCode.OK.number();
+    }
+
+    private long bestSlave(GroupDetails group) throws CallException {
+        Set<String> obstacles = new LinkedHashSet<>();
+        for (ReplicaDetails slave : Successors.forSwitchover(group)) {
+            Optional<String> obstacle = obstacle(group, slave);
+            if (obstacle.isEmpty()) {
+                return slave.getBrokerId();
+            }
+            obstacles.add(obstacle.get());
+        }
+        throw new CallException(
+                ExitCode.PRECONDITION,
+                obstacles.isEmpty()
+                        ? Groups.name(group.getGroup()) + " has no slave; add a replica first"
+                        : String.join("; ", obstacles));
     }
 
     /** The leader does not know what is typed here. */
@@ -146,10 +171,10 @@ final class SwitchOverCommand extends SessionCommand {
 
     /** What the leader would answer, as far as that can be known from here. */
     private Optional<String> obstacle(GroupDetails group, ReplicaDetails replica) {
-        String who = "replica " + target;
+        String who = "replica " + replica.getBrokerId();
         if (GroupReports.masterOf(group).isEmpty()) {
             return Optional.of("NO_MASTER: the group has no master to switch over from; use \"mqctl group elect\"");
-        } else if (!group.getSyncStateSetList().contains(target)) {
+        } else if (!group.getSyncStateSetList().contains(replica.getBrokerId())) {
             return Optional.of("NOT_IN_SYNC: " + who + " is not in the SyncStateSet " + group.getSyncStateSetList());
         } else if (!replica.getNotElectable().isEmpty()) {
             return Optional.of("NOT_ELIGIBLE: " + who + ": " + replica.getNotElectable());

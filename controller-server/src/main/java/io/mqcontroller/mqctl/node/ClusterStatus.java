@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.ElectionPause;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
@@ -54,7 +55,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
             this(endpoint, id, said, failure, "");
         }
 
-        boolean leads() {
+        public boolean leads() {
             return said.map(s -> s.getRole() == NodeRole.LEADER && s.getReady()).orElse(false);
         }
 
@@ -70,13 +71,13 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
                             .isPresent();
         }
 
-        boolean isSound() {
+        public boolean isSound() {
             return wasRemoved()
                     || failure.isEmpty()
                             && said.map(s -> s.getFailedChecksCount() == 0).orElse(false);
         }
 
-        boolean votes() {
+        public boolean votes() {
             return said.map(s -> s.getOwnPart() == MemberPart.VOTER || s.getOwnPart() == MemberPart.LEAVING_VOTER)
                     .orElse(false);
         }
@@ -173,7 +174,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         return leader().isPresent();
     }
 
-    Optional<NodeStatusReply> leader() {
+    public Optional<NodeStatusReply> leader() {
         return nodes.stream().filter(Node::leads).findFirst().flatMap(Node::said);
     }
 
@@ -186,7 +187,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
     }
 
     /** Whether any controller answers. */
-    boolean isReached() {
+    public boolean isReached() {
         return nodes.stream().anyMatch(node -> node.said().isPresent());
     }
 
@@ -202,8 +203,16 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         return leader().filter(NodeStatusReply::hasProblems).map(NodeStatusReply::getProblems);
     }
 
+    /** The pause of all groups, if there is one. */
+    Optional<ElectionPause> pause() {
+        return leader().filter(NodeStatusReply::hasPause).map(NodeStatusReply::getPause);
+    }
+
     private boolean allTakeWrites() {
-        return problems().map(problems -> problems.getCritical() == 0).orElse(true);
+        return problems()
+                .map(problems ->
+                        problems.getCritical() == 0 || problems.getCode().equals("LOST_MESSAGES"))
+                .orElse(true);
     }
 
     /** The newest entry that is known to be committed. */
@@ -230,7 +239,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         } else if (leader().isEmpty()) {
             reasons.add("no reachable controller is the leader, so failover is unavailable; brokers keep their roles");
         }
-        if (!allTakeWrites()) {
+        if (problems().filter(problems -> problems.getCritical() > 0).isPresent()) {
             problems()
                     .ifPresent(
                             problems -> reasons.add(Problems.sentence(problems).shown()));

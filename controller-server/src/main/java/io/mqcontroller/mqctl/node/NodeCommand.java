@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -98,6 +100,10 @@ public final class NodeCommand extends CommandGroup {
         private static final List<String> PASSING =
                 List.of("NOT_CAUGHT_UP:", "CHANGE_UNDER_WAY:", "NOT_READY:", "TRANSFERRING:");
 
+        /** The only case of NOT_ADMITTED that passes: the new controller does not listen yet. */
+        private static final Pattern UNREACHABLE = Pattern.compile(
+                "NOT_ADMITTED: (.*) could not be asked: .*(?i:finishConnect|connection refused|connection timed out|no route)");
+
         private static final String MADE_OR_NOT =
                 "membership changes are atomic; \"mqctl node list\" shows the current members";
 
@@ -134,6 +140,15 @@ public final class NodeCommand extends CommandGroup {
                             .getMembers();
                     return Optional.empty();
                 } catch (CallException refused) {
+                    Matcher unreachable = UNREACHABLE.matcher(refused.getMessage());
+                    if (unreachable.lookingAt()) {
+                        String why = "NOT_ADMITTED: the leader cannot connect to " + unreachable.group(1)
+                                + "; start that controller, and check its address";
+                        if (waits()) {
+                            return Optional.of(why);
+                        }
+                        throw new CallException(refused.exitCode(), why);
+                    }
                     if (!waits() || PASSING.stream().noneMatch(refused.getMessage()::startsWith)) {
                         throw refused;
                     }

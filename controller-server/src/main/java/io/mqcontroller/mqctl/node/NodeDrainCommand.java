@@ -16,11 +16,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code mqctl node drain} and {@code mqctl node undrain}. */
-final class NodeDrainCommand {
+public final class NodeDrainCommand {
     private NodeDrainCommand() {}
 
     /** Asks the controller itself; whether it leads still. */
-    private static boolean ask(Controllers controllers, String id, boolean drained) throws CallException {
+    public static boolean ask(Controllers controllers, String id, boolean drained) throws CallException {
         for (Member member : NodeCommand.Change.members(controllers).getMembersList()) {
             if (member.getNodeId().equals(id)) {
                 Endpoint endpoint = Endpoint.parse(member.getAdvertisedAddress());

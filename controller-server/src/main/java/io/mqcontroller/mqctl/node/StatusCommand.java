@@ -4,6 +4,7 @@ import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.node.ClusterStatus.Node;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
+import io.mqcontroller.mqctl.report.Pauses;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
@@ -12,6 +13,7 @@ import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.wire.client.CallException;
+import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,20 +27,29 @@ import picocli.CommandLine.Command;
         name = "status",
         description = "Shows the most severe group problem, and the role, lag and health of each controller.")
 public final class StatusCommand extends SessionCommand {
-
     @Override
     public Integer call() throws CallException {
-        ClusterStatus cluster = ClusterStatus.ask(session().controllers());
-        session().print(report(cluster));
+        Controllers controllers = session().controllers();
+        ClusterStatus cluster = ClusterStatus.ask(controllers);
+        List<Cell> incidents = cluster.problems()
+                .map(problems -> IncidentLines.of(controllers, problems))
+                .orElse(List.of());
+        session().print(report(cluster, incidents));
         return (cluster.isReached() ? ExitCode.OK : ExitCode.UNAVAILABLE).number();
     }
 
     public static Report report(ClusterStatus cluster) {
-        Table table =
-                new Table("ID", "ADDRESS", "VERSION", "ROLE", "TERM", "APPLIED", "LAG", "STORE", "UPTIME", "HEALTH");
+        return report(cluster, List.of());
+    }
+
+    private static Report report(ClusterStatus cluster, List<Cell> incidents) {
+        Table table = new Table(
+                        "ID", "ADDRESS", "VERSION", "ROLE", "TERM", "APPLIED", "LAG", "STORE", "UPTIME", "HEALTH")
+                .dropIfNarrow("STORE", "APPLIED", "TERM", "VERSION", "UPTIME");
         List<Object> nodes = new ArrayList<>();
         Report report = new Report("Status");
         addProblems(report, cluster);
+        incidents.forEach(report::line);
         for (Node node : cluster.nodes()) {
             if (node.said().isPresent()) {
                 long lag = Math.max(0, cluster.commitIndex() - node.said().get().getAppliedIndex());
@@ -82,7 +93,8 @@ public final class StatusCommand extends SessionCommand {
                         cluster.leader().map(NodeStatusReply::getNodeId).orElse(null))
                 .field("health", cluster.health().name().toLowerCase(Locale.ROOT))
                 .field("controllers", nodes)
-                .field("problems", cluster.problems().map(Problems::fields).orElse(null));
+                .field("problems", cluster.problems().map(Problems::fields).orElse(null))
+                .field("pause", cluster.pause().map(Pauses::fields).orElse(null));
         return report.table(table);
     }
 
@@ -122,6 +134,7 @@ public final class StatusCommand extends SessionCommand {
                 report.line("What to do: mqctl group list --troubled");
             }
         });
+        cluster.pause().map(Pauses::line).ifPresent(report::line);
     }
 
     private static void add(Table table, Node reached, NodeStatusReply node, long lag) {

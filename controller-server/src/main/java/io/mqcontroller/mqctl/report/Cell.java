@@ -1,5 +1,8 @@
 package io.mqcontroller.mqctl.report;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 
 /**
@@ -9,6 +12,8 @@ import java.util.Objects;
  * @param plain for scripts: without units and shortenings
  */
 public record Cell(String shown, String plain, Tone tone) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
     /** The colour of a cell on a terminal. */
     public enum Tone {
         NONE(""),
@@ -40,6 +45,19 @@ public record Cell(String shown, String plain, Tone tone) {
 
     public static Cell of(Object value, Tone tone) {
         return new Cell(value.toString(), value.toString(), tone);
+    }
+
+    /** Text that a client chose, without the control characters that a terminal would act on. */
+    public static Cell text(String text) {
+        return of(text.isEmpty() ? Table.NOTHING : text.replaceAll("\\p{Cc}", "?"));
+    }
+
+    /** A time in the local zone; plain in UTC. */
+    public static Cell time(long wallMs) {
+        Instant at = Instant.ofEpochMilli(wallMs);
+        return wallMs == 0
+                ? of(Table.NOTHING)
+                : new Cell(TIME.format(at.atZone(ZoneId.systemDefault())), at.toString(), Tone.NONE);
     }
 
     /** For instance 12.5 MiB. */

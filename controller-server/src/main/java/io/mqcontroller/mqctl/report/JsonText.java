@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /** Writes the fields of a report as JSON. */
-final class JsonText {
+public final class JsonText {
     private static final JsonFactory JSON = new JsonFactory();
 
     private JsonText() {}
@@ -27,7 +27,8 @@ final class JsonText {
         return text.append('\n').toString();
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
+    /** Writes one value of a report's fields. */
+    public static void write(JsonGenerator json, Object value) throws IOException {
         if (value instanceof Map<?, ?> object) {
             json.writeStartObject();
             for (Map.Entry<?, ?> field : object.entrySet()) {

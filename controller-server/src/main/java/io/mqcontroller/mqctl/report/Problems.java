@@ -124,7 +124,8 @@ public final class Problems {
                 step.getRisk().isEmpty() ? null : step.getRisk());
     }
 
-    private static String time(long wallMs) {
+    /** A time as a field; null if it is not known. */
+    public static String time(long wallMs) {
         return wallMs == 0 ? null : Instant.ofEpochMilli(wallMs).toString();
     }
 }

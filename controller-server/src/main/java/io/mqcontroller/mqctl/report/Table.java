@@ -16,6 +16,7 @@ public final class Table {
     private final List<List<Cell>> rows = new ArrayList<>();
     private final Set<String> shownIfUsed = new HashSet<>();
     private final Set<String> forPeople = new HashSet<>();
+    private List<String> droppable = List.of();
 
     public Table(String... heads) {
         this.heads = List.of(heads);
@@ -40,6 +41,16 @@ public final class Table {
     public Table showToPeopleIfUsed(String head) {
         forPeople.add(head);
         return showIfUsed(head);
+    }
+
+    /** Names the columns that people can do without, in the order in which a narrow terminal drops them. */
+    public Table dropIfNarrow(String... optional) {
+        droppable = List.of(optional);
+        return this;
+    }
+
+    List<Integer> droppableColumns() {
+        return droppable.stream().map(heads::indexOf).toList();
     }
 
     /** Which columns scripts see. */

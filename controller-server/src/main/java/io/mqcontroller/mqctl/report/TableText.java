@@ -29,6 +29,12 @@ final class TableText {
                 widths[i] = Math.max(widths[i], row.get(i).shown().length());
             }
         }
+        for (Integer optional : table.droppableColumns()) {
+            if (Arrays.stream(widths).sum() + GAP.length() * (columns.size() - 1) > width) {
+                columns.remove(optional);
+                widths[optional] = 0;
+            }
+        }
         narrow(width - GAP.length() * (columns.size() - 1));
     }
 

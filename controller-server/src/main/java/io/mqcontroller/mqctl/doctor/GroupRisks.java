@@ -1,0 +1,134 @@
+package io.mqcontroller.mqctl.doctor;
+
+import io.mqcontroller.mqctl.group.DurabilityReports;
+import io.mqcontroller.mqctl.group.GroupReports;
+import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.report.Problems;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.Survival;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Warns of groups that work now, but may lose messages or fail over badly. Groups with the same risk share one finding. */
+final class GroupRisks {
+    private static final int MAX_NAMED = 5;
+    private static final long FORGOTTEN_DRAIN_MS = Duration.ofHours(1).toMillis();
+
+    private final Map<Finding, List<String>> affected = new LinkedHashMap<>();
+
+    /** @param nowWallMs by the leader's clock */
+    GroupRisks(List<GroupDetails> groups, long nowWallMs) {
+        // First, because the operator believes these settings to be effective.
+        groups.forEach(this::spelling);
+        groups.forEach(this::durability);
+        groups.forEach(this::placement);
+        groups.forEach(group -> drains(group, nowWallMs));
+        groups.forEach(this::flapping);
+    }
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        affected.forEach((finding, names) -> {
+            String groups = names.size() <= MAX_NAMED
+                    ? String.join(", ", names)
+                    : String.join(", ", names.subList(0, MAX_NAMED)) + " and " + (names.size() - MAX_NAMED) + " more";
+            findings.add(
+                    new Finding(finding.what(), groups + ": " + finding.found(), finding.remedy(), finding.warning()));
+        });
+        return findings;
+    }
+
+    private void add(GroupDetails group, Finding finding) {
+        affected.computeIfAbsent(finding, same -> new ArrayList<>()).add(Groups.name(group.getGroup()));
+    }
+
+    private void spelling(GroupDetails group) {
+        for (String warning : DurabilityReports.warnings(group)) {
+            add(group, Finding.warn("misspelt setting", warning, "correct broker.conf, and restart the broker"));
+        }
+    }
+
+    private void durability(GroupDetails group) {
+        List<Survival> verdicts = group.getSurvivesList();
+        String found =
+                verdicts.stream().map(DurabilityReports::verdict).collect(Collectors.joining(", ", "survives ", ""));
+        String settings = verdicts.stream()
+                .flatMap(verdict -> verdict.getSettingsList().stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (verdicts.isEmpty()) {
+            add(group, Finding.warn("durability", "unknown", "upgrade the controllers"));
+        } else if (verdicts.stream().allMatch(DurabilityReports::survives)) {
+            add(group, new Finding("durability", found, ""));
+        } else {
+            add(
+                    group,
+                    Finding.warn(
+                            "durability",
+                            found,
+                            (settings.isEmpty() ? "" : "set " + settings + "; ")
+                                    + "mqctl group describe gives the reasons"));
+        }
+        if (group.getReplicasList().stream()
+                .anyMatch(replica -> replica.getDurability().getCleanForcibly())) {
+            add(
+                    group,
+                    Finding.warn(
+                            "durability",
+                            "a nearly full disk deletes messages before they expire",
+                            "set cleanFileForciblyEnable = false"));
+        }
+    }
+
+    private void placement(GroupDetails group) {
+        Set<String> hosts = new HashSet<>();
+        Set<String> shared = new TreeSet<>();
+        for (ReplicaDetails replica : group.getReplicasList()) {
+            String host = GroupReports.machineOf(replica);
+            if (!replica.getLearner() && !hosts.add(host)) {
+                shared.add(host);
+            }
+        }
+        shared.forEach(host -> add(
+                group,
+                Finding.warn(
+                        "placement",
+                        "several replicas run on " + host,
+                        "run each replica of a group on its own machine")));
+    }
+
+    private void drains(GroupDetails group, long nowWallMs) {
+        for (ReplicaDetails replica : group.getReplicasList()) {
+            long sinceMs = replica.getDrainedAtWallMs();
+            if (replica.getDrained() && (sinceMs == 0 || nowWallMs - sinceMs >= FORGOTTEN_DRAIN_MS)) {
+                add(
+                        group,
+                        Finding.warn(
+                                "drains",
+                                "replica " + replica.getBrokerId() + " is still drained"
+                                        + (sinceMs == 0 ? "" : ", since " + Problems.since(sinceMs)),
+                                "if its maintenance is over, run mqctl undrain --group " + Groups.name(group.getGroup())
+                                        + " --id " + replica.getBrokerId()));
+            }
+        }
+    }
+
+    private void flapping(GroupDetails group) {
+        if (group.getFlapping().getFlapping()) {
+            add(
+                    group,
+                    Finding.warn(
+                            "flapping",
+                            GroupReports.flapping(group.getFlapping()),
+                            "mqctl events shows the causes; see docs/runbooks/MastersChangeOften.md"));
+        }
+    }
+}

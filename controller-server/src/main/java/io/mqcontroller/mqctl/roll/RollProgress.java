@@ -1,0 +1,131 @@
+package io.mqcontroller.mqctl.roll;
+
+import io.mqcontroller.mqctl.client.OnInterrupt;
+import io.mqcontroller.wire.client.CallException;
+import io.mqcontroller.wire.client.ExitCode;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Properties;
+
+/** Records in a file how far a roll has come, so that it can be resumed. The file exists only while a roll is unfinished. */
+final class RollProgress {
+    private static final String BEGUN = "begun";
+    private static final String DONE = "done";
+
+    private final Path file;
+    /** For each target: begun, done, or in between the wall time in ms at which its successful command started. */
+    private final Properties states = new Properties();
+
+    RollProgress(Path file) throws CallException {
+        this.file = file;
+        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+            states.load(reader);
+        } catch (NoSuchFileException none) {
+            return;
+        } catch (IOException | IllegalArgumentException e) {
+            throw failure(file, e);
+        }
+        if (!states.values().stream().allMatch(state -> state.toString().matches("begun|done|[0-9]{1,18}"))) {
+            throw new CallException(
+                    ExitCode.USAGE, file + " is not the progress file of a roll; name another file with --state");
+        }
+    }
+
+    /** Does the work while no other roll uses the file. */
+    static <T> T locked(Path file, OnInterrupt.Work<T> work) throws CallException {
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            try (FileChannel lock =
+                    FileChannel.open(Path.of(file + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (lock.tryLock() == null) {
+                    throw new OverlappingFileLockException();
+                }
+                return work.run();
+            }
+        } catch (OverlappingFileLockException e) {
+            throw new CallException(
+                    ExitCode.PRECONDITION, "another roll is using " + file + "; wait until it has finished");
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    boolean isEmpty() {
+        return states.isEmpty();
+    }
+
+    boolean isDone(RollTarget target) {
+        return DONE.equals(states.getProperty(target.name()));
+    }
+
+    /** The names of the targets that the roll may have left drained. */
+    List<String> unfinished() {
+        return states.stringPropertyNames().stream()
+                .filter(name -> !DONE.equals(states.getProperty(name)))
+                .toList();
+    }
+
+    /** When the target's command started, if it has succeeded. */
+    OptionalLong executedAtWallMs(RollTarget target) {
+        String state = states.getProperty(target.name(), BEGUN);
+        return state.equals(BEGUN) || state.equals(DONE)
+                ? OptionalLong.empty()
+                : OptionalLong.of(Long.parseLong(state));
+    }
+
+    /** Forgets all restarts, but not which target is still drained. */
+    void startOver() {
+        states.values().removeIf(DONE::equals);
+        states.replaceAll((name, state) -> BEGUN);
+    }
+
+    void begin(RollTarget target) throws CallException {
+        save(target, BEGUN);
+    }
+
+    void executed(RollTarget target, long startedAtWallMs) throws CallException {
+        save(target, Long.toString(startedAtWallMs));
+    }
+
+    void finish(RollTarget target) throws CallException {
+        save(target, DONE);
+    }
+
+    private void save(RollTarget target, String state) throws CallException {
+        states.setProperty(target.name(), state);
+        Path draft = Path.of(file + ".new");
+        try {
+            try (Writer writer = Files.newBufferedWriter(draft, StandardCharsets.UTF_8)) {
+                states.store(writer, "Progress of mqctl roll");
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    void delete() throws CallException {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    private static CallException failure(Path file, Exception cause) {
+        return new CallException(
+                ExitCode.FAILED,
+                "cannot use the progress file " + file + ": " + cause + "; name another file with --state");
+    }
+}

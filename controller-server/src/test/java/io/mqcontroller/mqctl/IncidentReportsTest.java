@@ -1,0 +1,117 @@
+package io.mqcontroller.mqctl;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.EventsReply;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.NodeStatusReply;
+import io.mqcontroller.proto.controller.PauseElectionsRequest;
+import io.mqcontroller.proto.controller.ServerFrame;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests how losses, pauses, durability and failover timings appear in the reports. */
+class IncidentReportsTest {
+    private final GroupDetails.Builder group = GroupFixtures.healthy(2);
+    private final NodeStatusReply.Builder leader = NodeStatusReply.newBuilder();
+    private final EventsReply.Builder events = EventsReply.newBuilder();
+    private final List<PauseElectionsRequest> pauses = new CopyOnWriteArrayList<>();
+    private final CtlHarness ctl = new CtlHarness(request -> {
+        ServerFrame.Builder reply = GroupFixtures.answer(request, group);
+        if (request.getOperator().hasNodeStatus()) {
+            reply.getOperatorBuilder().mergeNodeStatus(leader.build());
+        } else if (request.getOperator().hasEvents()) {
+            reply.getOperatorBuilder().setEvents(events);
+        } else if (request.getOperator().hasPauseElections()) {
+            pauses.add(request.getOperator().getPauseElections());
+        }
+        return reply;
+    });
+
+    @AfterEach
+    void stop() {
+        ctl.close();
+    }
+
+    @Test
+    void aLossIsShownBesideWorseProblemsAndLeavesHealthItsExitCode() {
+        leader.getProblemsBuilder()
+                .setCode("LOST_MESSAGES")
+                .setText("1 group has lost messages")
+                .setCritical(1)
+                .addWorstBuilder()
+                .setCode("MESSAGES_LOST")
+                .setGroup(GroupFixtures.GROUP);
+        group.addLossesBuilder().setState("OPEN").setText("364 messages");
+        group.getPauseBuilder().setReason("new disk");
+        ctl.expect(0, "health", "has lost messages");
+        leader.getProblemsBuilder()
+                .setCode("NO_WRITES")
+                .setText("no writes")
+                .getWorstBuilder(0)
+                .setCode("NO_MASTER");
+        leader.getPauseBuilder().setAllGroups(true).setReason("cabling");
+        ctl.expect(0, "status", "no writes", "364 messages", "of all groups are paused", "cabling", "new disk");
+        ctl.expect(1, "health");
+    }
+
+    @Test
+    void aLossHidesNoOtherProblemOfItsGroup() {
+        group.getProblemBuilder().setCode("MESSAGES_LOST");
+        ctl.expect(0, "group check");
+        group.getReplicaProblemBuilder().setCode("MASTER_NOT_CONFIRMED").setText("is fenced");
+        ctl.expect(1, "group check");
+        ctl.expect(0, "group describe broker-a", "is fenced");
+    }
+
+    @Test
+    void describeShowsSettingsVerdictsAndADeadReplica() {
+        group.getReplicasBuilder(0).getDurabilityBuilder().setAllAck(true).addWarnings("misspelt");
+        group.getReplicasBuilder(1).setAlive(false);
+        group.addSurvivesBuilder().setFailure("POWER_CUT").setVerdict("NO").addSettings("flushDiskType = SYNC_FLUSH");
+        ctl.expect(
+                0,
+                "group describe broker-a",
+                "replica 1: allAckInSyncStateSet=true",
+                "replica 1: misspelt",
+                "survives a power cut: no; set flushDiskType = SYNC_FLUSH",
+                "down, agent");
+        ctl.expect(
+                0,
+                "group describe broker-a -o json",
+                "\"failure\" : \"power_cut\"",
+                "\"flushDiskType\" : \"ASYNC_FLUSH\"",
+                "\"durability\" : null");
+    }
+
+    @Test
+    void aFailoverShowsItsTimingsButNotInPlainRows() {
+        events.addEventsBuilder()
+                .setKind(EventKind.MASTER_CHANGED)
+                .setDetectionMs(2000)
+                .setDurationMs(503)
+                .setWritesPausedMs(2931);
+        ctl.expect(0, "events", "detection 2.0 s, election 503 ms, writes paused 2.9 s");
+        ctl.expect(0, "events -o json", "\"writesPausedMs\" : 2931");
+        ctl.expect(0, "events -o plain", "set [] -> []\t\t503\n");
+    }
+
+    @Test
+    void aPauseAlwaysExpires() {
+        ctl.expect(2, "pause --for 0s");
+        ctl.expect(0, "pause");
+        ctl.expect(0, "resume broker-a", "unchanged");
+        assertEquals(
+                List.of(
+                        PauseElectionsRequest.newBuilder()
+                                .setDurationMs(3_600_000)
+                                .build(),
+                        PauseElectionsRequest.newBuilder()
+                                .setGroup(GroupFixtures.GROUP)
+                                .build()),
+                pauses);
+    }
+}

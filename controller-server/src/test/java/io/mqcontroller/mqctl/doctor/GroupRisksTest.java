@@ -1,0 +1,60 @@
+package io.mqcontroller.mqctl.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.proto.controller.GroupDetails;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GroupRisksTest {
+    private static final long NOW_MS = 100_000_000;
+
+    private static GroupDetails.Builder safe() {
+        GroupDetails.Builder group = GroupDetails.newBuilder();
+        group.addReplicasBuilder().setBrokerId(1).setAddress("h1:1");
+        group.addReplicasBuilder().setBrokerId(2).setAddress("h2:1");
+        group.addSurvivesBuilder().setFailure("POWER_CUT").setVerdict("YES");
+        return group;
+    }
+
+    private static List<Finding> findings(GroupDetails.Builder group) {
+        return new GroupRisks(Collections.nCopies(7, group.build()), NOW_MS).findings();
+    }
+
+    @Test
+    void aSafeGroupUnderMaintenanceHasNoWarning() {
+        GroupDetails.Builder group = safe();
+        group.getReplicasBuilder(0).setDrained(true).setDrainedAtWallMs(NOW_MS - 60_000);
+        assertEquals(
+                List.of(true), findings(group).stream().map(Finding::isWell).toList());
+    }
+
+    @Test
+    void unknownDurabilityIsAWarning() {
+        assertTrue(findings(safe().clearSurvives()).get(0).warning());
+    }
+
+    @Test
+    void eachRiskIsOneWarningThatFailsOnlyAStrictCheck() {
+        GroupDetails.Builder group = safe();
+        group.getSurvivesBuilder(0).setVerdict("NO").addSettings("flushDiskType = SYNC_FLUSH");
+        group.getFlappingBuilder().setFlapping(true);
+        group.getReplicasBuilder(1)
+                .setAddress("h1:2")
+                .setDrained(true)
+                .setDrainedAtWallMs(1)
+                .getDurabilityBuilder()
+                .setCleanForcibly(true)
+                .addWarnings("yes is not true");
+        List<Finding> findings = findings(group);
+        assertEquals(
+                List.of("misspelt setting", "durability", "durability", "placement", "drains", "flapping"),
+                findings.stream().map(Finding::what).toList());
+        assertTrue(findings.get(1).found().endsWith("and 2 more: survives a power cut: no"), findings::toString);
+        assertTrue(findings.get(1).remedy().startsWith("set flushDiskType = SYNC_FLUSH"), findings::toString);
+        assertEquals(0, Finding.exitCode(findings));
+        assertEquals(1, Finding.exitCode(findings.stream().map(Finding::strict).toList()));
+    }
+}

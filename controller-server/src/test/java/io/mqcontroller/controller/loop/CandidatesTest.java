@@ -306,7 +306,7 @@ class CandidatesTest {
     void nothingIsMarkedBeforeAllControllersKnowTheRecords() {
         h.raft.allKnow = false;
         group(2);
-        assertFalse(h.group("g").hasMarks());
+        assertFalse(h.group("g").needsVersion7());
         h.raft.allKnow = true;
         agents.pass(2_000);
         h.raft.allKnow = false;

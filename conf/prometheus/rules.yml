@@ -146,8 +146,8 @@ groups:
         for: 10s
         labels: {severity: critical}
         annotations:
-          summary: 'Broker groups without a master: {{ $value }}{{ range $i, $group := query `mqcontroller_group_problem{reason=~"NO_MASTER|ELECTION_WAITS"}` | sortByLabel "broker_name" }}{{ if lt $i 3 }}{{ if eq $i 0 }}, including {{ else }}, {{ end }}{{ $group.Labels.cluster }}/{{ $group.Labels.broker_name }}{{ end }}{{ end }}'
-          description: These groups accept no writes. Run mqctl group list --troubled to list them, and mqctl group describe GROUP to see what blocks the election.{{ range query `mqcontroller_group_problem{reason=~"NO_MASTER|ELECTION_WAITS"}` | sortByLabel "broker_name" }} http://{{ .Labels.instance }}/#/group/{{ .Labels.cluster }}/{{ .Labels.broker_name }}{{ end }}
+          summary: 'Broker groups without a master: {{ $value }}{{ range $i, $group := query `mqcontroller_group_problem{reason=~"NO_MASTER|FAILOVER_PAUSED|ELECTION_WAITS"}` | sortByLabel "broker_name" }}{{ if lt $i 3 }}{{ if eq $i 0 }}, including {{ else }}, {{ end }}{{ $group.Labels.cluster }}/{{ $group.Labels.broker_name }}{{ end }}{{ end }}'
+          description: These groups accept no writes. Run mqctl group list --troubled to list them, and mqctl group describe GROUP to see what blocks the election.{{ range query `mqcontroller_group_problem{reason=~"NO_MASTER|FAILOVER_PAUSED|ELECTION_WAITS"}` | sortByLabel "broker_name" }} http://{{ .Labels.instance }}/#/group/{{ .Labels.cluster }}/{{ .Labels.broker_name }}{{ end }}
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerGroupWithoutMaster.md'
       - alert: MessagesLost
         expr: max by (cluster, broker_name) (mqcontroller_message_losses) > 0

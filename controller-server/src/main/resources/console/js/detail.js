@@ -1,9 +1,11 @@
 import { get } from './api.js';
 import { byId, element, facts } from './dom.js';
-import { bytes, count, duration, set } from './format.js';
+import { settingsOf, survivalOf } from './durability.js';
+import { bytes, count, duration, pauseTerms, set } from './format.js';
 import { historyOf } from './history.js';
 import { lagChart } from './lags.js';
 import { said, text } from './language.js';
+import { lossesOf } from './losses.js';
 import { STATES } from './model.js';
 import { explained } from './problems.js';
 import { Timeline } from './timeline.js';
@@ -30,6 +32,18 @@ function lagOf(replica) {
     replica.lagMs === undefined ? '' : text('detail.caught-up', { time: duration(replica.lagMs) }),
     replica.connected === false ? text('detail.not-connected') : '',
   ].filter(Boolean).join(', ');
+}
+
+/** What an operator must know of a group even while it accepts writes. */
+function warningsOf({ pause }, more) {
+  const flapping = more?.flapping;
+  return [
+    pause && text('pause.of-group', { terms: pauseTerms(pause) }),
+    flapping && text(flapping.backoffMs > 0 ? 'detail.braked' : 'detail.flapping', {
+      n: flapping.elections, window: duration(flapping.windowMs), time: duration(flapping.backoffMs),
+    }),
+    ...(more?.replicas ?? []).flatMap(({ id, settingWarnings = [] }) => settingWarnings.map((warning) => text('detail.misspelt', { id, warning }))),
+  ].filter(Boolean).map((warning) => element('p', { class: 'warning' }, warning));
 }
 
 /** Shows the page of one group in place of the overview, and asks again every two seconds while it is open. */
@@ -128,13 +142,18 @@ export class Detail {
 
   #body(group) {
     const more = this.#more;
+    const losses = more?.losses ?? [];
     const detailed = (replica) => ({ ...replica, ...more?.replicas.find((known) => known.id === replica.id) });
     return [
       this.#said ? element('p', { role: 'status' }, this.#said) : null,
       this.#note ? element('p', { class: 'soft' }, this.#note) : null,
+      ...warningsOf(group, more),
       more?.problem ? explained(more.problem, reason(more.trouble, more.troubleReason)) : null,
-      element('div', { class: 'cards' }, this.#roles(group)),
+      lossesOf(text('losses.title'), losses.filter((loss) => loss.state === 'OPEN')),
+      more?.replicaProblem ? explained(more.replicaProblem) : null,
+      element('div', { class: 'cards' }, this.#roles(group), survivalOf(more?.survives ?? [])),
       element('div', { class: 'cards' }, ...group.replicas.map((replica) => this.#replica(group, detailed(replica)))),
+      lossesOf(text('losses.closed'), losses.filter((loss) => loss.state !== 'OPEN')),
     ].filter(Boolean);
   }
 
@@ -159,7 +178,7 @@ export class Detail {
         replica.alive === false
           ? element('span', { class: 'chip dead' }, text('replica.not-alive'))
           : element('span', { class: 'chip' }, isMaster ? text('replica.master') : text('replica.slave')),
-        element('span', { class: inSet ? 'chip in' : 'chip out' }, inSet ? text('replica.in-set') : text('replica.not-in-sync')),
+        isMaster ? null : element('span', { class: inSet ? 'chip in' : 'chip out' }, inSet ? text('replica.in-set') : text('replica.not-in-sync')),
         replica.drained ? element('span', { class: 'chip' }, text('replica.drained')) : null),
       element('div', { class: 'panel' }, ...this.#actions.forReplica(group, replica, this.#more, (text) => this.#say(text))),
       facts(
@@ -176,6 +195,7 @@ export class Detail {
         [text('detail.lease'), replica.leaseRemainingMs > 0 ? duration(replica.leaseRemainingMs) : ''],
         [text('detail.not-electable'), reason(replica.notElectable, replica.notElectableReason)],
         [text('detail.why-not-in-sync'), reason(replica.notInSync, replica.notInSyncReason)]),
+      settingsOf(replica),
       isMaster ? null : this.#lags(replica.id));
   }
 

@@ -60,6 +60,7 @@ export class Feed {
     on('nodes', (nodes) => this.#model.changeNodes(nodes));
     on('problems', (problems) => this.#model.changeProblems(problems));
     on('history', (event) => this.#model.addEvent(event));
+    on('amended', (event) => this.#model.amendEvent(event));
     on('sample', (sample) => this.#model.addSample(sample));
     on('reset', () => this.start());
     this.#source = source;

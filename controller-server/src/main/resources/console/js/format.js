@@ -19,6 +19,9 @@ export function duration(ms) {
   return text('time.h', { n: Math.round(ms / 3_600_000) });
 }
 
+/** A measured duration, which keeps its tenths of a second. */
+export const timing = (ms) => (ms >= 1000 && ms < 120_000 ? text('time.s', { n: (ms / 1000).toFixed(1) }) : duration(ms));
+
 export function time(ms) {
   if (ms === 0) return text('events.before-start');
   const at = new Date(ms);
@@ -26,6 +29,9 @@ export function time(ms) {
   // Sweden writes 2026-12-23 01:15:03, as logs do.
   return sameDay ? at.toLocaleTimeString('sv') : at.toLocaleString('sv');
 }
+
+/** Until when elections are paused, by whom, and why. */
+export const pauseTerms = ({ until, by, reason }) => text(reason ? 'pause.with-reason' : 'pause.terms', { time: time(until), by, reason });
 
 export const set = (ids) => `{${ids.join(', ')}}`;
 

@@ -8,7 +8,7 @@ const SPARE_ROWS = 6;
 const FILTERS = [
   { id: '', label: 'groups.all', shows: () => true },
   { id: 'no-master', label: 'groups.without-master', tone: 'bad', shows: (group) => ['none', 'dead', 'fresh'].includes(group.state) },
-  { id: 'unwell', label: 'groups.unwell', tone: 'warn', shows: (group) => ['damaged', 'risk', 'single', 'behind'].includes(group.state) },
+  { id: 'unwell', label: 'groups.unwell', tone: 'warn', shows: (group) => ['lost', 'damaged', 'risk', 'paused', 'single', 'behind'].includes(group.state) },
 ];
 
 function chip(replica, group) {
@@ -29,6 +29,7 @@ function chip(replica, group) {
 /** Why a group has no live master, in a few words. Its page has the full reason. */
 function obstacleOf(group) {
   if (group.state === 'fresh') return text('obstacle.first');
+  if (group.problem?.code === 'FAILOVER_PAUSED') return text('obstacle.paused');
   if (group.problem?.code === 'ELECTION_WAITS') return text('obstacle.waits');
   const members = group.replicas.filter((replica) => group.syncStateSet.includes(replica.id));
   return members.length > 0 && members.every((replica) => replica.alive === false) ? text('obstacle.down') : text('obstacle.ineligible');

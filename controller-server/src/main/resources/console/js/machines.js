@@ -128,6 +128,9 @@ export class Machines {
       : (replica) => machines.get(hostOf(replica)).zone === name;
     const known = kind === 'machine' ? machines.has(name) : zones.some((zone) => zone.name === name);
     const unsure = this.#model.nodes.knowsBrokers ? [] : [element('p', { class: 'warn' }, text('places.unsure'))];
+    if (this.#model.problems.pause || [...this.#model.groups.values()].some((group) => group.pause)) {
+      unsure.push(element('p', { class: 'warn' }, text('places.paused')));
+    }
     byId('if-lost').replaceChildren(...unsure, ...(kind === 'machines'
       ? [element('p', { class: 'soft' }, machines.size > 0 ? text('places.choose') : '')]
       : known ? consequences(name, ifLost(this.#model.groups, isLost)) : [element('p', {}, text('places.nobody', { name }))]));

@@ -6,12 +6,12 @@ import { byId } from './dom.js';
 import { Feed } from './feed.js';
 import { count } from './format.js';
 import { Groups } from './groups.js';
+import { showHeadline } from './headline.js';
 import { followLanguage, text } from './language.js';
 import { showLink, showLinkAgain } from './link.js';
 import { Machines } from './machines.js';
 import { lacksMaster, Model } from './model.js';
 import { showNodes } from './nodes.js';
-import { showHeadline } from './problems.js';
 import { Session } from './session.js';
 import { followTheme } from './theme.js';
 import { Timeline } from './timeline.js';
@@ -70,7 +70,7 @@ function focusSearch() {
 
 function showAll() {
   showNodes(model.nodes);
-  showHeadline(model.problems, model.nodes.knowsBrokers);
+  showHeadline(model);
   groups.redraw();
   timeline.load(model.history);
   charts.draw(model.samples);
@@ -83,17 +83,19 @@ model.addEventListener('loaded', showAll);
 model.addEventListener('loaded', search, { once: true });
 model.addEventListener('groups', (event) => {
   showTitle();
+  showHeadline(model);
   groups.refreshAfter(event.detail);
   detail.refreshAfter(event.detail);
   machines.refresh();
 });
-model.addEventListener('problems', () => showHeadline(model.problems, model.nodes.knowsBrokers));
+model.addEventListener('problems', () => showHeadline(model));
 model.addEventListener('nodes', () => {
   showNodes(model.nodes);
-  showHeadline(model.problems, model.nodes.knowsBrokers);
+  showHeadline(model);
   detail.show();
 });
 model.addEventListener('history', (event) => timeline.add(event.detail));
+model.addEventListener('amended', (event) => timeline.amend(event.detail));
 model.addEventListener('samples', () => charts.update());
 
 byId('show-machines').addEventListener('click', () => go(addressOf('machines')));

@@ -5,9 +5,11 @@ const MAX_SAMPLES = 900;
 export const STATES = {
   none: { label: 'state.none', tone: 'bad' },
   dead: { label: 'state.dead', tone: 'bad' },
+  lost: { label: 'state.lost', tone: 'bad' },
   fresh: { label: 'state.fresh', tone: 'soft' },
   damaged: { label: 'state.damaged', tone: 'warn' },
   risk: { label: 'state.risk', tone: 'warn' },
+  paused: { label: 'state.paused', tone: 'warn' },
   single: { label: 'state.single', tone: 'warn' },
   behind: { label: 'state.behind', tone: 'warn' },
   unknown: { label: 'state.unknown', tone: 'soft' },
@@ -17,7 +19,7 @@ export const STATES = {
 const SEVERITIES = Object.keys(STATES);
 
 /** States of which only the controller knows. */
-const BY_PROBLEM = { LOG_DAMAGED: 'damaged', ONE_REPLICA: 'single' };
+const BY_PROBLEM = { LOG_DAMAGED: 'damaged', ELECTIONS_PAUSED: 'paused', ONE_REPLICA: 'single' };
 
 /** The machine that a replica is on: the host part of its address. */
 export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));
@@ -34,6 +36,7 @@ function stateOf(group) {
   if (group.master === null) return group.everElected ? 'none' : 'fresh';
   const replicas = new Map(group.replicas.map((replica) => [replica.id, replica]));
   if (replicas.get(group.master)?.alive === false) return 'dead';
+  if (group.lost) return 'lost';
   if (group.problem?.code in BY_PROBLEM) return BY_PROBLEM[group.problem.code];
   if (group.syncStateSet.length < 2 && group.replicas.length > 1) return 'risk';
   const isBehind = (replica) => replica.alive === false || !group.syncStateSet.includes(replica.id) || replica.lagMs || replica.lagBytes;
@@ -64,7 +67,10 @@ export const ORDERS = {
   lag: (a, b) => (a.furthest && b.furthest ? byLag(a.furthest, b.furthest) : 0),
 };
 
-/** What the server has told. Fires `groups` (detail: changed keys), `nodes`, `problems`, `history` (detail: the event), `samples` and `loaded`. */
+/**
+ * What the server has told. Fires `groups` (detail: changed keys), `nodes`, `problems`, `history` and `amended` (detail: the event),
+ * `samples` and `loaded`.
+ */
 export class Model extends EventTarget {
   groups = new Map();
   nodes = null;
@@ -105,6 +111,11 @@ export class Model extends EventTarget {
     this.history.push(event);
     if (this.history.length > MAX_EVENTS) this.history.shift();
     this.#fire('history', event);
+  }
+
+  amendEvent(event) {
+    this.history = this.history.map((known) => (known.key === event.key && known.kind === event.kind ? event : known));
+    this.#fire('amended', event);
   }
 
   addSample(sample) {

@@ -99,13 +99,33 @@ export const TEXTS = {
   "state.unknown": { "en": "–", "zh": "–" },
   "state.ok": { "en": "ok", "zh": "正常" },
 
+  "state.lost": { "en": "messages lost", "zh": "消息丢失" },
+  "state.paused": { "en": "failover paused", "zh": "选主已暂停" },
   "state.damaged": { "en": "log corrupt", "zh": "日志损坏" },
   "state.single": { "en": "one replica", "zh": "单副本" },
 
   "obstacle.first": { "en": "awaiting the first election", "zh": "等待首次选主" },
   "obstacle.waits": { "en": "election is pending", "zh": "正在等待选主" },
+  "obstacle.paused": { "en": "elections are paused", "zh": "自动选主已暂停" },
   "obstacle.down": { "en": "in-sync replicas are down", "zh": "同步副本全部失联" },
   "obstacle.ineligible": { "en": "no replica is eligible", "zh": "没有可当选的副本" },
+
+  "headline.lost": {
+    "en": "{names} lost messages that may have been acknowledged; open since {time}",
+    "zh": "{names} 丢失了可能已确认的消息，自 {time} 起尚未处理"
+  },
+  "headline.lost-counted": {
+    "en": "{names} lost {n} {n:message/messages} that may have been acknowledged; open since {time}",
+    "zh": "{names} 丢失了 {n} 条可能已确认的消息，自 {time} 起尚未处理"
+  },
+  "headline.paused": {
+    "en": "Automatic elections of {names} are paused, at most until {time}",
+    "zh": "{names} 的自动选主已暂停，最迟 {time} 恢复"
+  },
+  "headline.all-paused": { "en": "Automatic elections of all groups are paused {terms}", "zh": "所有组的自动选主已暂停{terms}" },
+  "pause.of-group": { "en": "Automatic elections of this group are paused {terms}", "zh": "该组的自动选主已暂停{terms}" },
+  "pause.terms": { "en": "until {time}, by {by}", "zh": "至 {time}，操作人 {by}" },
+  "pause.with-reason": { "en": "until {time}, by {by}: {reason}", "zh": "至 {time}，操作人 {by}：{reason}" },
 
   "problems.since": { "en": "{what}, since {time}", "zh": "{what}，自 {time} 起" },
   "problems.first-since": { "en": "{what}, the earliest since {time}", "zh": "{what}，最早自 {time} 起" },
@@ -130,6 +150,15 @@ export const TEXTS = {
   "detail.with-epoch": { "en": "{what}, epoch {epoch}", "zh": "{what}，Epoch {epoch}" },
   "detail.roles": { "en": "Roles", "zh": "角色" },
   "detail.zone": { "en": "Zone", "zh": "可用区" },
+  "detail.flapping": {
+    "en": "This group is flapping: it has lost its master {n} times in {window}.",
+    "zh": "该组切换频繁：{window}内 {n} 次失去 Master。"
+  },
+  "detail.braked": {
+    "en": "This group is flapping: it has lost its master {n} times in {window}. A master that is only late now gets {time} more. One that is proven dead is replaced at once.",
+    "zh": "该组切换频繁：{window}内 {n} 次失去 Master。对仅是心跳延迟的 Master 会多等待 {time}；确认宕机的 Master 仍会立即被替换。"
+  },
+  "detail.misspelt": { "en": "Check the broker.conf of replica {id}: {warning}", "zh": "请检查副本 {id} 的 broker.conf：{warning}" },
   "detail.lease": { "en": "Lease", "zh": "租约" },
   "detail.lease-left": { "en": "expires in {time}; no other master is elected before then", "zh": "{time}后到期，到期前不会选出其他 Master" },
   "detail.heartbeat": { "en": "Last heartbeat", "zh": "最近心跳" },
@@ -149,6 +178,38 @@ export const TEXTS = {
   "detail.no": { "en": "no", "zh": "无" },
   "detail.not-electable": { "en": "Cannot become master", "zh": "不能成为 Master" },
   "detail.why-not-in-sync": { "en": "Out of sync because", "zh": "未同步的原因" },
+
+  "losses.title": { "en": "Lost messages", "zh": "丢失的消息" },
+  "losses.closed": { "en": "Truncations that need no action", "zh": "无需处理的截断" },
+  "losses.open": { "en": "May have been acknowledged.", "zh": "可能已确认。" },
+  "losses.recovered": { "en": "Recovered.", "zh": "已恢复。" },
+  "losses.dismissed": { "en": "Dismissed by an operator.", "zh": "已由运维人员忽略。" },
+  "losses.harmless": { "en": "Harmless: no acknowledged message was lost.", "zh": "无害：没有丢失已确认的消息。" },
+  "losses.counted": {
+    "en": "{time}: replica {id} truncated and saved {n} {n:message/messages} ({bytes}).",
+    "zh": "{time}：副本 {id} 截断并保存了 {n} 条消息（{bytes}）。"
+  },
+  "losses.estimated": {
+    "en": "{time}: the new master lacked at least {bytes} that replica {id} had. This is an estimate.",
+    "zh": "{time}：据估算，新 Master 比副本 {id} 少了至少 {bytes}。"
+  },
+  "losses.unknown": {
+    "en": "{time}: the new master may have lacked messages that replica {id} had. The amount is unknown.",
+    "zh": "{time}：新 Master 可能缺少副本 {id} 上的消息，数量未知。"
+  },
+  "losses.topics": { "en": "Topics", "zh": "Topic" },
+  "losses.stored": { "en": "Written", "zh": "写入时间" },
+  "losses.resent": { "en": "Resent", "zh": "已重发" },
+  "losses.resend-error": { "en": "Resend failed", "zh": "重发失败" },
+  "losses.unreadable": { "en": "Unreadable", "zh": "无法读取" },
+  "losses.directory": { "en": "Saved in", "zh": "保存位置" },
+
+  "survives.title": { "en": "Would acknowledged messages survive?", "zh": "已确认的消息能否保全？" },
+  "survives.yes": { "en": "yes", "zh": "能" },
+  "survives.no": { "en": "no", "zh": "不能" },
+  "survives.unknown": { "en": "unknown", "zh": "未知" },
+  "survives.needs": { "en": "set {setting}", "zh": "需设置 {setting}" },
+  "survives.settings": { "en": "Durability settings", "zh": "持久性配置" },
 
   "history.title": { "en": "Role history", "zh": "角色变化" },
   "history.down": { "en": "down now", "zh": "当前失联" },
@@ -173,6 +234,10 @@ export const TEXTS = {
   "places.unsure": {
     "en": "This controller cannot get replica liveness from the leader, so it assumes that all replicas are alive.",
     "zh": "当前 Controller 无法从 Leader 获取副本的存活状态，以下假定全部存活。"
+  },
+  "places.paused": {
+    "en": "This assumes automatic elections. A group whose elections are paused would not fail over.",
+    "zh": "以下假定自动选主正常进行。已暂停自动选主的组不会故障切换。"
   },
   "places.nobody": { "en": "No broker runs on {name}.", "zh": "{name} 上没有 Broker。" },
   "places.holds": { "en": "{masters} {masters:master/masters} · {replicas} {replicas:replica/replicas}", "zh": "{masters} 个 Master · {replicas} 个副本" },
@@ -206,7 +271,15 @@ export const TEXTS = {
   "events.asked": { "en": "{controller} received a request: {what}", "zh": "{controller} 收到请求：{what}" },
   "events.unclean": { "en": "UNCLEAN: messages may be lost.", "zh": "UNCLEAN：可能丢失消息。" },
   "events.at": { "en": "{cause} from {address}", "zh": "{cause}，来自 {address}" },
-  "events.took": { "en": "{cause}, took {time}", "zh": "{cause}，耗时 {time}" },
+  "events.detection": { "en": "detection {time}", "zh": "发现故障 {time}" },
+  "events.election": { "en": "election {time}", "zh": "选主 {time}" },
+  "events.write-pause": { "en": "writes paused {time}", "zh": "写入暂停 {time}" },
+  "events.lost": { "en": "messages lost: {what}", "zh": "消息丢失：{what}" },
+  "events.loss-resolved": { "en": "loss closed: {what}", "zh": "丢失已处理：{what}" },
+  "events.harmless": { "en": "harmless: {what}", "zh": "无害的截断：{what}" },
+  "events.paused": { "en": "elections paused: {what}", "zh": "自动选主已暂停：{what}" },
+  "events.resumed": { "en": "automatic elections resumed", "zh": "自动选主已恢复" },
+  "events.all-resumed": { "en": "automatic elections of all groups resumed", "zh": "所有组的自动选主已恢复" },
   "events.before-start": { "en": "before startup", "zh": "启动之前" },
 
   "time.ms": { "en": "{n} ms", "zh": "{n} 毫秒" },

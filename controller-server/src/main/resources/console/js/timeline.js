@@ -1,9 +1,10 @@
 import { groupLink } from './address.js';
 import { element } from './dom.js';
-import { duration, set, time } from './format.js';
+import { set, time, timing } from './format.js';
 import { causeOf, text } from './language.js';
 
 const MAX_SHOWN = 200;
+const TIMINGS = { detectionMs: 'events.detection', durationMs: 'events.election', writesPausedMs: 'events.write-pause' };
 
 /** What an event says: [text, tone]. */
 function told(event) {
@@ -37,6 +38,16 @@ function told(event) {
       return [text('events.undrained', { what: text('events.controller', { id: event.controller }) }), ''];
     case 'operator_asked':
       return [text('events.asked', event), ''];
+    case 'messages_lost':
+      return [text('events.lost', event), 'bad'];
+    case 'loss_resolved':
+      return [text('events.loss-resolved', event), ''];
+    case 'tail_truncated':
+      return [text('events.harmless', event), ''];
+    case 'elections_paused':
+      return [text('events.paused', event), 'warn'];
+    case 'elections_resumed':
+      return [text(event.name ? 'events.resumed' : 'events.all-resumed'), ''];
     default:
       return [event.kind, ''];
   }
@@ -46,13 +57,15 @@ function item(event, namesGroups) {
   const [what, tone] = told(event);
   const plain = causeOf(event);
   const cause = event.askedBy ? text('events.at', { cause: plain, address: event.askedBy }) : plain;
-  const took = event.durationMs === undefined ? cause : text('events.took', { cause, time: duration(event.durationMs) });
-  const why = event.unclean ? `${text('events.unclean')} ${took}` : took;
+  const why = event.unclean ? `${text('events.unclean')} ${cause}` : cause;
+  const timings = Object.entries(TIMINGS).filter(([field]) => event[field] !== undefined)
+    .map(([field, label]) => element('span', {}, text(label, { time: timing(event[field]) })));
   const inputs = event.inputs ?? [];
-  return element('li', { 'data-kind': event.kind },
+  return element('li', { 'data-kind': event.kind, 'data-key': event.key },
     element('time', { datetime: event.at ? new Date(event.at).toISOString() : '' }, time(event.at)),
     namesGroups && event.name ? groupLink(event) : null,
     element('div', { class: `what ${event.unclean ? 'bad' : tone}` }, what),
+    timings.length === 0 ? null : element('div', { class: 'timings' }, ...timings),
     inputs.length === 0 ? element('div', { class: 'why' }, why) : element('details', { class: 'why' },
       element('summary', {}, why), element('ul', {}, ...inputs.map((input) => element('li', {}, input)))));
 }
@@ -75,6 +88,12 @@ export class Timeline {
     if (loaded === this.#loaded) return;
     this.#loaded = loaded;
     this.#list.replaceChildren(...shown.map((event) => item(event, this.#namesGroups)));
+  }
+
+  amend(event) {
+    this.#loaded = '';
+    const shown = [...this.#list.children].find(({ dataset }) => dataset.key === event.key && dataset.kind === event.kind);
+    shown?.replaceWith(item(event, this.#namesGroups));
   }
 
   add(event) {

@@ -2,6 +2,7 @@ package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.history.EventHistory;
+import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.reports.BrokersReport;
 import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -11,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,7 +62,7 @@ final class ConsoleFeed {
     private final NodesWatch nodes;
     private final List<Outlet> watchers = new ArrayList<>();
     private final Deque<Sample> samples = new ArrayDeque<>();
-    private final Deque<EventHistory.Seen> events = new ArrayDeque<>();
+    private final List<EventHistory.Seen> events = new ArrayList<>();
     private final LagHistory lags = new LagHistory();
     private final AtomicInteger waitingForState = new AtomicInteger();
     private final AtomicBoolean lookDue = new AtomicBoolean();
@@ -67,6 +70,7 @@ final class ConsoleFeed {
     private String nodesText = "";
     private String problemsText = "{}";
     private long eventsSeen;
+    private long amendmentsSeen;
     private volatile int watcherCount;
     private boolean looking;
     private long lookedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(LONGEST_PAUSE_MS);
@@ -285,12 +289,13 @@ final class ConsoleFeed {
         } else if (!changed.isEmpty() || !removed.isEmpty()) {
             send("groups", PageState.ofChange(changed, removed));
         }
-        String problemsNow = ProblemJson.text(problems);
+        String problemsNow = ProblemJson.text(problems, overview.metadata().pause());
         if (!problemsNow.equals(problemsText)) {
             problemsText = problemsNow;
             send("problems", problemsText);
         }
         takeInEvents();
+        takeInAmendments();
         String nodesNow = nodes.text(System.nanoTime(), looked.knowsBrokers());
         if (!nodesNow.equals(nodesText)) {
             nodesText = nodesNow;
@@ -307,12 +312,37 @@ final class ConsoleFeed {
         EventHistory.Newest newest = sources.history().after(eventsSeen, MAX_EVENTS);
         eventsSeen = newest.count();
         for (EventHistory.Seen seen : newest.events()) {
-            events.addLast(seen);
+            events.add(seen);
             if (events.size() > MAX_EVENTS) {
-                events.removeFirst();
+                events.remove(0);
             }
             send("history", ConsoleJson.text(json -> RowJson.write(json, seen)));
         }
+    }
+
+    /** Sends an election again once it is known how long writes paused. */
+    private void takeInAmendments() {
+        long amendments = sources.history().amendments();
+        if (amendments == amendmentsSeen) {
+            return;
+        }
+        amendmentsSeen = amendments;
+        Map<String, EventHistory.Seen> elections = new HashMap<>();
+        sources.history().all().stream()
+                .filter(ConsoleFeed::isElection)
+                .forEach(seen -> elections.put(RowJson.keyOf(seen.event()), seen));
+        for (int i = 0; i < events.size(); i++) {
+            EventHistory.Seen sent = events.get(i);
+            EventHistory.Seen now = elections.getOrDefault(RowJson.keyOf(sent.event()), sent);
+            if (isElection(sent) && !now.equals(sent)) {
+                events.set(i, now);
+                send("amended", ConsoleJson.text(json -> RowJson.write(json, now)));
+            }
+        }
+    }
+
+    private static boolean isElection(EventHistory.Seen seen) {
+        return seen.event().kind() == HistoryEvent.Kind.MASTER_CHANGED;
     }
 
     private void send(String event, String json) {

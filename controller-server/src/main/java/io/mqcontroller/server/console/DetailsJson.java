@@ -2,6 +2,7 @@ package io.mqcontroller.server.console;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.Reason;
@@ -35,8 +36,25 @@ final class DetailsJson {
                 json.writeFieldName("problem");
                 ProblemJson.write(json, ProblemAnswers.read(details.getProblem()));
             }
+            if (details.hasReplicaProblem() && !details.getReplicaProblem().equals(details.getProblem())) {
+                json.writeFieldName("replicaProblem");
+                ProblemJson.write(json, ProblemAnswers.read(details.getReplicaProblem()));
+            }
+            ConsoleJson.writeArray(json, "losses", details.getLossesList(), LossJson::write);
+            ConsoleJson.writeArray(json, "survives", details.getSurvivesList(), DurabilityJson::write);
+            if (details.getFlapping().getFlapping()) {
+                write(json, details.getFlapping());
+            }
             json.writeEndObject();
         });
+    }
+
+    private static void write(JsonGenerator json, Flapping flapping) throws IOException {
+        json.writeObjectFieldStart("flapping");
+        json.writeNumberField("elections", flapping.getElections());
+        json.writeNumberField("windowMs", flapping.getWindowMs());
+        json.writeNumberField("backoffMs", flapping.getBackoffMs());
+        json.writeEndObject();
     }
 
     private static void write(JsonGenerator json, ReplicaDetails replica) throws IOException {
@@ -68,6 +86,9 @@ final class DetailsJson {
             json.writeStringField("role", replica.getRole().name().toLowerCase(Locale.ROOT));
             json.writeNumberField("leaseRemainingMs", replica.getLeaseRemainingMs());
             json.writeNumberField("fencings", replica.getFencings());
+        }
+        if (replica.hasDurability()) {
+            DurabilityJson.writeSettings(json, replica.getDurability());
         }
         write(json, replica.getLag());
         json.writeEndObject();

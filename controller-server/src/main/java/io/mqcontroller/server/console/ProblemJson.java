@@ -3,16 +3,20 @@ package io.mqcontroller.server.console;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.controller.reports.ExplainedProblem;
 import io.mqcontroller.controller.reports.ProblemReport;
+import io.mqcontroller.controller.state.ElectionPause;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Writes what is wrong with groups as JSON. Codes are stable, texts are not. */
 final class ProblemJson {
     private ProblemJson() {}
 
-    static String text(ProblemReport report) {
+    /** @param pause of all groups */
+    static String text(ProblemReport report, Optional<ElectionPause> pause) {
         return ConsoleJson.text(json -> {
             json.writeStartObject();
             write(json, report.summary());
+            RowJson.writePause(json, pause);
             json.writeArrayFieldStart("worst");
             for (ExplainedProblem problem : report.worst()) {
                 write(json, problem);

@@ -6,13 +6,17 @@ import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.raft.core.NodeId;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Writes groups, events and samples as JSON. Ids are numbers, absent values are null, times are milliseconds. */
 final class RowJson {
@@ -40,11 +44,44 @@ final class RowJson {
             json.writeEndObject();
         }
         json.writeEndArray();
+        if (group.hasOpenLoss()) {
+            writeLost(json, group.losses().stream().filter(MessageLoss::isOpen).toList());
+        }
+        writePause(json, group.pause());
         if (row.problem().isPresent()) {
             json.writeFieldName("problem");
             ProblemJson.write(json, row.problem().get());
         }
         json.writeEndObject();
+    }
+
+    /** Sums up open losses. The number of messages is left out unless each loss is counted. */
+    private static void writeLost(JsonGenerator json, List<MessageLoss> open) throws IOException {
+        json.writeObjectFieldStart("lost");
+        json.writeNumberField(
+                "since", open.stream().mapToLong(MessageLoss::atWallMs).min().orElseThrow());
+        if (open.stream().allMatch(loss -> loss.lostMessages() > 0)) {
+            json.writeNumberField(
+                    "messages",
+                    open.stream().mapToLong(MessageLoss::lostMessages).sum());
+        }
+        json.writeEndObject();
+    }
+
+    static void writePause(JsonGenerator json, Optional<ElectionPause> pause) throws IOException {
+        if (pause.isPresent()) {
+            json.writeObjectFieldStart("pause");
+            json.writeNumberField("until", pause.get().untilWallMs());
+            json.writeStringField("by", pause.get().by());
+            json.writeStringField("reason", pause.get().reason());
+            json.writeEndObject();
+        }
+    }
+
+    private static void writeIfKnown(JsonGenerator json, String name, OptionalLong value) throws IOException {
+        if (value.isPresent()) {
+            json.writeNumberField(name, value.getAsLong());
+        }
     }
 
     private static void write(JsonGenerator json, Life life) throws IOException {
@@ -71,7 +108,7 @@ final class RowJson {
         HistoryEvent event = seen.event();
         json.writeStartObject();
         json.writeStringField("kind", event.kind().name().toLowerCase(Locale.ROOT));
-        json.writeStringField("key", event.index() + "-" + event.ordinal() + "-" + event.term());
+        json.writeStringField("key", keyOf(event));
         json.writeNumberField("at", seen.atWallMs());
         json.writeNumberField("term", event.term());
         if (event.group().isPresent()) {
@@ -95,9 +132,9 @@ final class RowJson {
         }
         if (event.decision().isPresent()) {
             HistoryEvent.Decided decided = event.decision().get();
-            if (decided.durationMs().isPresent()) {
-                json.writeNumberField("durationMs", decided.durationMs().getAsLong());
-            }
+            writeIfKnown(json, "detectionMs", decided.detectionMs());
+            writeIfKnown(json, "durationMs", decided.durationMs());
+            writeIfKnown(json, "writesPausedMs", decided.writesPausedMs());
             json.writeArrayFieldStart("inputs");
             for (String input : decided.inputs()) {
                 json.writeString(input);
@@ -127,6 +164,10 @@ final class RowJson {
         json.writeNumber(sample.replicasDead());
         json.writeNumber(sample.lagMs());
         json.writeEndArray();
+    }
+
+    static String keyOf(HistoryEvent event) {
+        return event.index() + "-" + event.ordinal() + "-" + event.term();
     }
 
     static void writeKey(JsonGenerator json, GroupKey key) throws IOException {

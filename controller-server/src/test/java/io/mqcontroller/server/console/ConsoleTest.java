@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.SampleLosses;
+import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -218,7 +223,7 @@ class ConsoleTest {
         assertEquals(
                 "{\"cluster\":\"C\",\"name\":\"b\",\"leaseLeftMs\":1500,\"leaseGivenBack\":false,"
                         + "\"trouble\":\"its <b>master</b>\",\"troubleReason\":{\"code\":\"LEASE_RUNS\",\"ms\":\"1500\"},"
-                        + "\"replicas\":[]}",
+                        + "\"replicas\":[],\"losses\":[],\"survives\":[]}",
                 new String(found.body(), StandardCharsets.UTF_8));
         cluster.service.next = CompletableFuture.completedFuture(new Reply.NotLeader<>(Optional.empty()));
         assertEquals(409, get("/api/v1/group?cluster=C&name=b").statusCode());
@@ -237,6 +242,57 @@ class ConsoleTest {
         assertTrue(told.matches(".*\\{\"id\":3,\"points\":\\[\\[\\d+,0,0],\\[\\d+,4000,0]]}.*"), told);
         assertEquals(
                 "{\"events\":[],\"lags\":[]}", new String(get(path + "none").body(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void anElectionIsSentAgainWhenItsWritePauseIsKnown() throws Exception {
+        try (EventStream events = new EventStream(cluster.port(), cursor(state()), "")) {
+            cluster.elect(GROUP, 2);
+            String first = events.next("history").data();
+            cluster.history.writesResumed(GROUP, 2, 2_931);
+            String amended = events.next("amended").data();
+            assertEquals(first.replace(",\"inputs\"", ",\"writesPausedMs\":2931,\"inputs\""), amended);
+            assertTrue(state().contains("\"history\":[" + amended + "]"), state());
+        }
+    }
+
+    @Test
+    void aRowCountsLostMessagesOnlyIfNoOpenLossIsAnEstimate() throws Exception {
+        MessageLoss counted = SampleLosses.counted(MessageLoss.State.OPEN);
+        try (EventStream events = new EventStream(cluster.port(), cursor(state()), "")) {
+            cluster.replay(new MetadataRecord.LossesChanged(GROUP, List.of(counted)));
+            assertTrue(events.next("groups").data().contains("\"lost\":{\"since\":1000,\"messages\":300}"));
+            cluster.replay(new MetadataRecord.LossesChanged(GROUP, List.of(counted, SampleLosses.estimated())));
+            assertTrue(events.next("groups").data().contains("\"lost\":{\"since\":1000}"));
+            cluster.replay(new MetadataRecord.LossesChanged(GROUP, List.of(counted.with(MessageLoss.State.HARMLESS))));
+            assertFalse(events.next("groups").data().contains("lost"));
+        }
+    }
+
+    @Test
+    void theDetailsHaveLossesVerdictsAndFlapping() throws Exception {
+        GroupDetails details = new GroupDetails(
+                SampleLosses.withCountedLoss(FakeControllerService.GROUP),
+                0,
+                false,
+                Explanation.NONE,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH))),
+                new Flapping(4, 4_000));
+        cluster.service.next =
+                CompletableFuture.completedFuture(new Reply.Done<>(new GroupDetails.Page(List.of(details), false)));
+        String json = new String(get("/api/v1/group?cluster=C&name=b").body(), StandardCharsets.UTF_8);
+        for (String part : List.of(
+                "\"replica\":1,\"state\":\"OPEN\",\"at\":1000,\"bytes\":6000",
+                "\"messages\":364,\"resentMessages\":64",
+                "\"topics\":[{\"name\":\"orders\",\"messages\":364}]",
+                "\"failure\":\"POWER_CUT\",\"verdict\":\"NO\"",
+                "\"settings\":[\"flushDiskType = SYNC_FLUSH\"]",
+                "\"flapping\":{\"elections\":4,\"windowMs\":600000,\"backoffMs\":4000}")) {
+            assertTrue(json.contains(part), part + " in " + json);
+        }
     }
 
     private static String nextOf(EventStream events, Set<String> names) throws IOException {

@@ -51,7 +51,7 @@ final class ShownCluster implements AutoCloseable {
 
     final FakeControllerService service = new FakeControllerService();
     final SortedSet<NodeId> withoutDrain = new ConcurrentSkipListSet<>();
-    private final EventHistory history = new EventHistory(2_000, System::currentTimeMillis);
+    final EventHistory history = new EventHistory(2_000, System::currentTimeMillis);
     private final EventLoops loops = EventLoops.start("console-test", 1);
     private final Console console;
     private final HttpServer server;
@@ -177,6 +177,10 @@ final class ShownCluster implements AutoCloseable {
                 Optional.empty(),
                 false,
                 Optional.empty()));
+    }
+
+    synchronized void replay(MetadataRecord record) {
+        metadata = metadata.replay(record);
     }
 
     synchronized void remove(GroupKey key) {

@@ -11,6 +11,7 @@ import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.reports.ExplainedProblem;
 import io.mqcontroller.controller.state.Explanation.Why;
+import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.raft.node.MemberState;
 import io.mqcontroller.server.http.Health;
 import java.io.IOException;
@@ -67,6 +68,10 @@ class TextsTest {
                 .map(Enum::name)
                 .collect(Collectors.toCollection(TreeSet::new));
         Stream.of(Why.values()).forEach(why -> codes.add("WHY_" + why));
+        Stream.of(Survival.Failure.values()).forEach(failure -> codes.add("FAILURE_" + failure));
+        Stream.of(Survival.Obstacle.values()).forEach(obstacle -> codes.add("OBSTACLE_" + obstacle));
+        // The page words these two headlines itself.
+        codes.removeAll(Set.of(Effect.LOST_MESSAGES.name(), Effect.NO_FAILOVER.name()));
         Health.ready(List.of(), () -> null, () -> MemberState.VOTER, () -> false, () -> false, FOLDER)
                 .forEach(check -> codes.add("CHECK_" + check.name()));
         codes.removeAll(table("js/said.js").get("zh").keySet());

@@ -17,6 +17,8 @@ import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.SampleLosses;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
@@ -158,7 +160,9 @@ class AlarmRulesTest {
                 List.of(slave),
                 List.of(new LogView(slave.group(), new BrokerId(2), log)));
         ControllerView view = new ControllerView(
-                ClusterMetadata.EMPTY,
+                ClusterMetadata.EMPTY
+                        .replay(new MetadataRecord.GroupCreated(slave.group(), 1, 0, 0))
+                        .replay(new MetadataRecord.LossesChanged(slave.group(), List.of(SampleLosses.estimated()))),
                 true,
                 4,
                 Optional.of(SELF),

@@ -2,6 +2,7 @@ package io.mqcontroller.it.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.SimulatedGroup;
 import io.mqcontroller.it.controller.ControllerClient;
@@ -46,6 +47,7 @@ class ConsoleIT {
     private ControllerCluster controllers;
     private ControllerNode leader;
     private Browser browser;
+    private OperatorCommand mqctl;
 
     @BeforeAll
     void start(@TempDir Path folder) {
@@ -58,6 +60,7 @@ class ConsoleIT {
         Browser.trust(folder, certificates.resolve("ca/cert.pem"));
         controllers.startAll();
         leader = controllers.awaitLeader();
+        mqctl = new OperatorCommand(folder, leader.address());
         browser = Browser.open(folder, "http://" + leader.host().at(leader.httpPort()) + "/");
         await("the page is live", () -> browser.text("#link"), "live"::equals);
     }
@@ -204,8 +207,7 @@ class ConsoleIT {
     @Order(4)
     void anAddressLeadsToTheSameViewInTheChosenLanguage() throws IOException {
         try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 2)) {
-            browser.evaluate("location.hash = '#/group/' + " + Json.quote(SimulatedGroup.CLUSTER + "/" + group.name()));
-            await("the group is open", () -> browser.text("#detail-title"), title -> title.startsWith(group.name()));
+            open(group);
             await("since when it has had its master", () -> browser.text(".band .master"), "master"::equals);
             choose("zh");
             assertEquals("实时", browser.text("#link"));
@@ -223,6 +225,97 @@ class ConsoleIT {
         }
     }
 
+    /** The groups of the earlier tests have no master, which is the worse problem. */
+    @Test
+    @Order(5)
+    void aLossStaysInTheHeadlineUntilItIsDismissed() throws IOException {
+        try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 2)) {
+            group.broker(1).report(1, 9_216);
+            group.broker(2).report(1, 1_024);
+            open(group);
+            await(
+                    "both offsets are known",
+                    () -> browser.text("#group"),
+                    text -> text.contains("9,216") && text.contains("1,024"));
+            browser.press("Escape");
+            group.broker(1).die();
+            String lost = group.name() + " lost messages that may have been acknowledged";
+            await("the headline", () -> browser.text("#headline"), text -> text.contains(lost));
+            browser.click("#headline a[href$='/" + group.name() + "']");
+            await(
+                    "the estimate",
+                    () -> browser.text(".losses"),
+                    text -> text.contains("at least 8.0 KiB that replica 1 had"));
+            await("the event", () -> browser.text("#group-events"), text -> text.contains("messages lost: "));
+            await("the remedy", () -> browser.text(".problem"), text -> text.contains("mqctl group truncated dismiss"));
+            assertTrue(
+                    browser.text("[data-failure=CRASH]").startsWith("unknown"),
+                    "unmodified brokers report no settings");
+            browser.resize(360, 740, true);
+            assertNotClipped("html, #group, .copyable pre");
+
+            run("group", "truncated", "dismiss", group.name(), "--yes");
+            await("the headline is gone", () -> browser.text("#headline"), text -> !text.contains(lost));
+            await(
+                    "the loss is closed",
+                    () -> browser.text(".losses"),
+                    text -> text.contains("Dismissed by an operator"));
+            browser.press("Escape");
+        }
+    }
+
+    @Test
+    @Order(6)
+    void addressesAreWholeOnALaptop() {
+        browser.resize(1280, 720, false);
+        await("the list is drawn", () -> browser.text("#canvas"), rows -> !rows.isEmpty());
+        assertNotClipped("html, #nodes .address");
+        assertEquals(
+                1L,
+                browser.evaluate("new Set([...document.querySelectorAll('.row')]"
+                        + ".map((row) => Math.round(row.children[5].getBoundingClientRect().right))).size"),
+                "each column is under its heading");
+    }
+
+    @Test
+    @Order(7)
+    void aPauseIsShownAndExplainsAMissingMaster() throws IOException {
+        try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 2)) {
+            run("pause", group.name(), "--reason", "<b>new switch</b>");
+            String paused = "Automatic elections of " + group.name() + " are paused";
+            await("the headline", () -> browser.text("#headline"), text -> text.contains(paused));
+            group.broker(1).die();
+            await("the row", () -> browser.text("#canvas"), rows -> rows.contains("elections are paused"));
+            open(group);
+            await("the reason", () -> browser.text(".warning"), text -> text.endsWith(": <b>new switch</b>"));
+            run("resume", group.name());
+            await("the pause is gone", () -> browser.text("#headline"), text -> !text.contains(paused));
+            await(
+                    "the event",
+                    () -> browser.text("#group-events"),
+                    text -> text.contains("automatic elections resumed"));
+            browser.press("Escape");
+        }
+    }
+
+    private void open(SimulatedGroup group) {
+        browser.evaluate("location.hash = '#/group/' + " + Json.quote(SimulatedGroup.CLUSTER + "/" + group.name()));
+        await("the group is open", () -> browser.text("#detail-title"), title -> title.startsWith(group.name()));
+    }
+
+    private void run(String... arguments) {
+        OperatorCommand.Result result = mqctl.run(arguments);
+        assertEquals(0, result.exitCode(), result.toString());
+    }
+
+    private void assertNotClipped(String selector) {
+        await(
+                "nothing is clipped",
+                () -> browser.evaluate("[...document.querySelectorAll(" + Json.quote(selector) + ")]"
+                        + ".filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.innerText).join()"),
+                String::isEmpty);
+    }
+
     private void choose(String language) {
         browser.evaluate("(() => { const choice = document.getElementById('language'); choice.value = '" + language
                 + "'; choice.dispatchEvent(new Event('change')); })()");
@@ -230,7 +323,7 @@ class ConsoleIT {
 
     /** With the issuer known to the browser, there is nothing to click away. */
     @Test
-    @Order(5)
+    @Order(8)
     void overHttpsTheSameIsDoneAndTheSignInCanNotBeRead() throws IOException {
         browser.show("https://" + leader.host().at(leader.httpPort()) + "/");
         await(
@@ -258,7 +351,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Order(6)
+    @Order(9)
     void aPageThatHearsNothingSaysSinceWhenAndComesBack() {
         leader.process().freeze();
         try {

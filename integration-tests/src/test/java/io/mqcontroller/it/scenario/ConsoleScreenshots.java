@@ -41,18 +41,20 @@ final class ConsoleScreenshots implements AutoCloseable {
             return;
         }
         Path folder = Checkout.root().resolve("docs/console");
+        browser.evaluate("document.activeElement.blur()");
         show(1400, 860, false, "dark");
         browser.screenshot(folder.resolve("dark.png"));
-        String open = "document.getElementById('detail').hidden = ";
-        browser.evaluate(open + "true");
-        browser.evaluate("document.getElementById('search').value = '';"
-                + " document.getElementById('search').dispatchEvent(new Event('input'))");
+        browser.evaluate("location.hash = '#/'");
         show(1400, 860, false, "light");
         browser.screenshot(folder.resolve("light.png"));
+        browser.screenshot(folder.resolveSibling("images/console.png"));
         show(390, 844, true, "light");
-        browser.evaluate("document.querySelector('main').scrollTop = 0");
+        browser.evaluate("scrollTo(0, 0)");
         browser.screenshot(folder.resolve("phone.png"));
-        browser.evaluate(open + "false");
+        browser.evaluate("history.back()");
+        Awaitility.await("the group is open again")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> !browser.text("#detail:not([hidden]) .survives").isEmpty());
     }
 
     /** Returns when the page has drawn itself for it. */

@@ -107,6 +107,11 @@ class PrometheusIT extends ClusterScenario {
                     60,
                     () -> browser.text("#events"),
                     events -> events.contains("master " + before + " → " + elected));
+            cluster.await(
+                    "and how long it took",
+                    60,
+                    () -> browser.text("#events"),
+                    events -> events.matches("(?s).*detection \\d.*election \\d.*writes paused \\d.*"));
             cluster.heal();
             cluster.await("all is well again", 60, () -> rowOf(browser), row -> row.startsWith("ok " + elected));
             assertEquals("once", browser.evaluate("document.body.dataset.opened"), "the page was loaded again");
@@ -119,6 +124,13 @@ class PrometheusIT extends ClusterScenario {
                     60,
                     () -> browser.text("#detail"),
                     detail -> detail.contains("LAST HEARTBEAT") || detail.contains("Last heartbeat"));
+            cluster.await(
+                    "the page says what the group would survive, and why",
+                    60,
+                    () -> browser.text("[data-failure=POWER_CUT]") + browser.text(".settings"),
+                    text -> text.startsWith("no ")
+                            && text.contains("set flushDiskType = SYNC_FLUSH")
+                            && text.contains("flushDiskType = ASYNC_FLUSH"));
             browser.click("#sign-in");
             browser.type("only for tests");
             browser.click("dialog button.main");
@@ -128,7 +140,11 @@ class PrometheusIT extends ClusterScenario {
             screenshots.take();
             browser.click(switchOver);
             browser.click("dialog button.main");
-            cluster.await("it is done", 60, () -> browser.text("#group-events"), events -> events.contains("master " + elected + " → " + before));
+            cluster.await(
+                    "it is done",
+                    60,
+                    () -> browser.text("#group-events"),
+                    events -> events.contains("master " + elected + " → " + before));
             // The page shows the election before the new master accepts writes, which ends the switchover.
             cluster.await("the dialog has closed", 60, () -> browser.text("dialog[open]")
                     .isEmpty());

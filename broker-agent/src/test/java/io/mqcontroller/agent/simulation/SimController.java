@@ -129,7 +129,10 @@ final class SimController extends SimProcess
                         .mutant()
                         .controllerSettings(ControllerSettings.DEFAULT
                                 .withLease(lease)
-                                .withLiveness(LivenessSettings.DEFAULT.withRestartWaitMs(StoreLosses.WAIT_MS))),
+                                .withLiveness(LivenessSettings.DEFAULT
+                                        .withRestartWaitMs(StoreLosses.WAIT_MS)
+                                        // A backoff would avoid the early elections that race with leases.
+                                        .withMaxFlappingBackoffMs(0))),
                 this,
                 simulation.mutant().electsFromOutside() || simulation.plan().unclean()
                         ? new UncleanPolicy()

@@ -1,15 +1,15 @@
 package io.mqcontroller.controller.history;
 
-import java.util.function.LongSupplier;
-import java.util.Iterator;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.state.GroupKey;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
 final class CommittedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
 
+    /** After its start a follower catches up on elections of unknown age, which must not count as flapping. */
+    private static final long CATCH_UP_MS = 5_000;
+
     private final LoopClock clock;
     private final DecisionLog log;
     private final RecentStates recentStates;
@@ -50,6 +53,8 @@ final class CommittedRecords {
 
     /** Whether this member has heard of a leader since it started. */
     private boolean knowsLeader;
+
+    private long caughtUpAtMs = Long.MAX_VALUE;
 
     CommittedRecords(
             LoopClock clock,
@@ -89,6 +94,7 @@ final class CommittedRecords {
     /** There is a leader: what is committed from now on is news. */
     void onLeaderKnown() {
         knowsLeader = true;
+        caughtUpAtMs = Math.min(caughtUpAtMs, clock.nowMs() + CATCH_UP_MS);
     }
 
     /** @throws UnreadableRecordException if this member cannot follow the log any further */
@@ -108,6 +114,8 @@ final class CommittedRecords {
             history.committed(effect, readBack, elections.causes(), clock.nowMs(), clock.wallMs());
             if (!readBack) {
                 effect.records().forEach(CommittedRecords::report);
+            }
+            if (effect.own() || clock.nowMs() >= caughtUpAtMs) {
                 effect.records().forEach(record -> brake.onCommitted(record, effect.before()));
             }
             effect.records().forEach(record -> compareLogs(record, effect.before()));

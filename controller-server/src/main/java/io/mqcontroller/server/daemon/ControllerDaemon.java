@@ -168,7 +168,9 @@ final class ControllerDaemon implements AutoCloseable {
         ControllerLoop loop = loop(new RoleNotifiers(live::notifyBrokerRoleChanged, notifier, agents));
         DiskReserve reserve = new DiskReserve(config.store(), config.raft().diskReserveBytes());
         SelfRepairingLogStore store = ControllerStore.open(config, reserve);
-        stops.add(HistoryFile.open(config.store(), () -> store.knownStores().ownNumber(), loop.history())::close);
+        HistoryFile history =
+                HistoryFile.open(config.store(), () -> store.knownStores().ownNumber(), loop.history());
+        stops.add(history::close);
         NettyTransport transport =
                 new NettyTransport(SettingsOf.peers(config, new RememberedStores(store)), loops, security.ofMembers());
         security.tls().whenChanged(transport::redial);

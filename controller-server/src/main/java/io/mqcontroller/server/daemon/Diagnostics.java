@@ -3,6 +3,7 @@ package io.mqcontroller.server.daemon;
 import io.mqcontroller.controller.config.LiveConfig;
 import io.mqcontroller.server.metrics.Metrics;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ final class Diagnostics {
                     .sorted()
                     .map(file -> file.toFile().length() + " " + store.relativize(file) + "\n")
                     .collect(Collectors.joining());
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             return "the store cannot be listed: " + e + "\n";
         }
     }

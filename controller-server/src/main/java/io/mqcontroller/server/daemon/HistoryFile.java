@@ -23,7 +23,7 @@ final class HistoryFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
     private static final int FORMAT = 1;
     private static final long SAVE_INTERVAL_MS = 1_000;
-    private static final long CLOSE_WAIT_MS = 1_000;
+    private static final long CLOSE_WAIT_MS = 500;
 
     private final Path file;
     private final LongSupplier storeNumber;
@@ -96,10 +96,14 @@ final class HistoryFile implements AutoCloseable {
     /** Saves the newest events. */
     @Override
     public void close() {
+        close(CLOSE_WAIT_MS);
+    }
+
+    void close(long waitMs) {
         writer.execute(this::save);
         writer.shutdown();
         try {
-            writer.awaitTermination(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS);
+            writer.awaitTermination(waitMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
+import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.AlterSyncStateSet;
 import io.mqcontroller.controller.api.ControllerService.ApplyBrokerId;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
@@ -9,6 +10,7 @@ import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.Heartbeat;
 import io.mqcontroller.controller.api.ControllerService.Register;
+import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseRefusal;
 import io.mqcontroller.controller.api.Reply;
@@ -20,6 +22,8 @@ import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.history.HistorySink;
 import io.mqcontroller.controller.mastership.ControllerSettings;
+import io.mqcontroller.controller.reports.ProblemReport;
+import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
@@ -323,6 +327,33 @@ public final class CoreHarness {
 
     BrokerGroup group(String name) {
         return core.state().metadata().group(key(name)).orElseThrow();
+    }
+
+    GroupDetails details(String name) {
+        return ask(RequestHandler::groups, new ControllerService.GroupQuery("", name, Optional.empty(), 0))
+                .value()
+                .groups()
+                .get(0);
+    }
+
+    /** The id of the recorded master, or 0. */
+    long master(String name) {
+        return group(name).master().map(BrokerId::value).orElse(0L);
+    }
+
+    /** The kept events of this kind, the newest first. */
+    List<HistoryEvent> events(HistoryEvent.Kind kind) {
+        List<HistoryEvent> found = new ArrayList<>();
+        kept.all().stream()
+                .map(EventHistory.Seen::event)
+                .filter(event -> event.kind() == kind)
+                .forEach(event -> found.add(0, event));
+        return found;
+    }
+
+    /** The problems by the newest view. */
+    ProblemReport problems() {
+        return new ProblemReporter(core::view, group -> false, () -> nowMs).get();
     }
 
     /** Adds a broker that does not send heartbeats yet. */

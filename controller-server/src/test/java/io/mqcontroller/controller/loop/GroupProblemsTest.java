@@ -88,7 +88,12 @@ class GroupProblemsTest {
         ExplainedProblem problem = report().worst().get(0);
 
         assertEquals(Reason.NO_MASTER, problem.reason());
-        assertTrue(commands(problem).contains("mqctl config set enableElectUncleanMaster true --yes"));
+        assertEquals(
+                List.of(
+                        "mqctl group describe C/a",
+                        "mqctl group elect C/a --unclean --dry-run",
+                        "mqctl group elect C/a --unclean --yes"),
+                commands(problem));
         assertTrue(problem.steps().stream().anyMatch(step -> step.risk().contains("messages")));
     }
 

@@ -8,8 +8,10 @@ import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
+import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
+import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.DecidedBatch;
 import io.mqcontroller.controller.replication.RecordCodec;
 import io.mqcontroller.controller.replication.ReplicatedState;
@@ -58,9 +60,21 @@ class RandomLeasesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
     void nobodyElseHoldsALeaseWhenAMasterIsRecorded(long seed) {
+        run(seed, ControllerSettings.DEFAULT.withLiveness(LivenessSettings.DEFAULT.withMaxFlappingBackoffMs(0)));
+        assertTrue(changes > 20, "masters changed: " + changes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void theSameHoldsWithTheFewerElectionsOfAFlappingBackoff(long seed) {
+        run(seed, ControllerSettings.DEFAULT);
+        assertTrue(changes > 10, "masters changed: " + changes);
+    }
+
+    private void run(long seed, ControllerSettings settings) {
         random = new Random(seed);
         boolean unclean = seed % 5 == 0;
-        h = new CoreHarness(unclean ? new UncleanPolicy() : new InSyncFirstPolicy());
+        h = new CoreHarness(unclean ? new UncleanPolicy() : new InSyncFirstPolicy(), settings);
         agents = new Agents(h);
         h.lead(term);
         agents.group("g", 3);
@@ -70,7 +84,6 @@ class RandomLeasesTest {
         }
         assertEquals(List.of(), h.observer.failures);
         assertTrue(granted > 100, "leases were granted: " + granted);
-        assertTrue(changes > 20, "masters changed: " + changes);
     }
 
     private void act() {

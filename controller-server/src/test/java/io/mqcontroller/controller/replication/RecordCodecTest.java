@@ -9,12 +9,15 @@ import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.loop.CoreHarness;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LogMark;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Tombstone;
 import io.mqcontroller.raft.core.Bytes;
 import java.io.ByteArrayInputStream;
@@ -315,14 +318,62 @@ class RecordCodecTest {
         state.metadata().group(GROUP).orElseThrow().replicas().values().forEach(r -> assertFalse(r.agent()));
     }
 
+    private static DecidedBatch withLosses() {
+        BrokerId one = new BrokerId(1);
+        return new DecidedBatch(
+                7,
+                2,
+                List.of(
+                        new MetadataRecord.LossesChanged(
+                                GROUP,
+                                List.of(
+                                        new MessageLoss(
+                                                one,
+                                                MessageLoss.State.DISMISSED,
+                                                9,
+                                                Optional.of(new MessageLoss.Estimate(2, 700, true)),
+                                                Optional.empty()),
+                                        new MessageLoss(
+                                                one,
+                                                MessageLoss.State.OPEN,
+                                                10,
+                                                Optional.empty(),
+                                                Optional.of(Tails.open("t"))))),
+                        new MetadataRecord.PauseChanged(GROUP, Optional.empty()),
+                        new MetadataRecord.GlobalPauseChanged(Optional.empty()),
+                        new MetadataRecord.PauseChanged(
+                                GROUP, Optional.of(new ElectionPause(false, 1, 2, "ann", "disk"))),
+                        new MetadataRecord.GlobalPauseChanged(Optional.of(new ElectionPause(true, 3, 4, "bob", ""))),
+                        new MetadataRecord.CauseNoted(GROUP, MetadataRecord.CauseNoted.Cause.SLAVE_DOWN),
+                        new MetadataRecord.ReplicaDrained(GROUP, one, true, 11)));
+    }
+
+    @Test
+    void bytesOfLossesAndPausesStayAsTheyWereFirstWritten() throws IOException {
+        ReplicatedState state = ReplicatedState.EMPTY
+                .replay(new DecidedBatch(7, 1, WITH_AGENTS.records()))
+                .replay(withLosses());
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotCodec.write(state, out);
+        Bytes records = RecordCodec.encode(withLosses());
+        assertEquals(state, SnapshotCodec.read(new ByteArrayInputStream(out.toByteArray())));
+        assertEquals(withLosses(), RecordCodec.decode(records));
+        assertEquals(
+                List.of(golden("records-v7-losses.hex"), golden("snapshot-v7-losses.hex")),
+                List.of(
+                        HexFormat.of().formatHex(records.toByteArray()),
+                        HexFormat.of().formatHex(out.toByteArray())));
+    }
+
     @Test
     void goldenBytesHaveEveryKindOfRecord() {
-        Set<Class<?>> written = Stream.of(ALL, WITH_LEASE, WITH_DRAIN, WITH_ACK_RULE, WITH_PARTED_LOG, WITH_MARKS)
+        Set<Class<?>> written = Stream.of(
+                        ALL, WITH_LEASE, WITH_DRAIN, WITH_ACK_RULE, WITH_PARTED_LOG, WITH_MARKS, withLosses())
                 .flatMap(batch -> batch.records().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         List<Class<?>> kinds = kindsOf(MetadataRecord.class).toList();
-        assertEquals(13, kinds.size());
+        assertEquals(17, kinds.size());
         kinds.forEach(kind -> assertTrue(written.contains(kind), kind + " has no golden bytes"));
     }
 

@@ -113,7 +113,7 @@ final class AgentChannel {
         }
     }
 
-    private static RaftStatus leading() {
+    static RaftStatus leading() {
         LogPosition nowhere = new LogPosition(0, 0);
         return new RaftStatus(
                 SELF, RoleName.LEADER, true, 1, Optional.of(SELF), 0, 0, nowhere, 0, nowhere, 0, List.of());

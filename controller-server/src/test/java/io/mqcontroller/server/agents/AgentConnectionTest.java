@@ -327,6 +327,8 @@ class AgentConnectionTest {
             assertTrue(answer.getKindCase() != ServerFrame.KindCase.KIND_NOT_SET, frame.toString());
             served.add(frame.getKindCase());
         }
+        // A response, not a request: see TruncationRelayTest.
+        served.add(ClientFrame.KindCase.TRUNCATION);
         assertEquals(EnumSet.allOf(ClientFrame.KindCase.class), served);
         assertEquals(10, agent.service.calls.size());
         ControllerService.Register register = (ControllerService.Register) agent.service.calls.get(2);

@@ -1,0 +1,98 @@
+package io.mqcontroller.controller.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
+import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.history.HistoryEvent;
+import io.mqcontroller.controller.history.HistoryEvent.Kind;
+import io.mqcontroller.controller.loop.Agents.Agent;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Tests the times and causes that operators see after a failover. Time is virtual. */
+class FailoverReportTest {
+    private final CoreHarness h = CoreHarness.leading();
+    private final Agents agents = new Agents(h);
+    private final List<Agent> replicas = agents.group("g", 2);
+    private final Agent one = replicas.get(0);
+    private final Agent two = replicas.get(1);
+
+    private HistoryEvent election() {
+        return h.events(Kind.MASTER_CHANGED).get(0);
+    }
+
+    @Test
+    void aFailoverHasItsDetectionElectionAndPauseInWrites() {
+        agents.pass(1_000);
+        one.freeze();
+        two.fenced = true;
+        agents.pass(3_000);
+        assertEquals(OptionalLong.empty(), election().decision().orElseThrow().writesPausedMs());
+        two.fenced = false;
+        agents.pass(2_000);
+        HistoryEvent.Decided times = election().decision().orElseThrow();
+        assertEquals(OptionalLong.of(2_000), times.detectionMs());
+        assertEquals(OptionalLong.of(250), times.durationMs());
+        assertEquals(OptionalLong.of(3_500), times.writesPausedMs());
+    }
+
+    @Test
+    void onlyAMasterThatRegistersAgainHasRestarted() {
+        agents.pass(2_000);
+        h.electFor(one.broker);
+        agents.pass(3_000);
+        assertEquals("master lost its role", election().cause().text());
+        one.register().value();
+        agents.pass(3_000);
+        assertEquals("master restarted", election().cause().text());
+    }
+
+    @Test
+    void aHeartbeatBeforeTheCommitDoesNotChangeTheInputs() {
+        agents.inSync("g", 1);
+        agents.pass(1_000);
+        h.commits = false;
+        one.ended(1);
+        one.beat();
+        h.commits = true;
+        h.settle();
+        HistoryEvent death = h.events(Kind.MASTER_CHANGED).get(1);
+        assertEquals("master dead", death.cause().text());
+        assertTrue(
+                death.decision().orElseThrow().inputs().get(0).startsWith("1, in sync: no heartbeat"),
+                death.toString());
+    }
+
+    @Test
+    void aKilledSlaveIsDownAndKeepsItsZone() {
+        two.status = new AgentStatus(0, 0, List.of(), "east", Optional.empty(), "", BrokerRelease.UNKNOWN);
+        two.beat();
+        two.kill();
+        agents.pass(3_000);
+        agents.inSync("g", 1);
+        assertEquals(
+                "slave is down",
+                h.events(Kind.SYNC_STATE_SET_CHANGED).get(0).cause().text());
+        assertEquals("east", h.details("g").replicas().get(1).zone());
+    }
+
+    @Test
+    void aDrainHasItsTime() {
+        h.ask(
+                        RequestHandler::drain,
+                        new ControllerService.Drain(Optional.of(CoreHarness.key("g")), Optional.of(two.id()), "", true))
+                .value();
+        assertEquals(h.nowMs, h.group("g").replicas().get(two.id()).drainedAtWallMs());
+    }
+
+    @Test
+    void removingARunningGroupAsksToStopItsBrokers() {
+        one.beat();
+        assertTrue(h.clean("g", true).message().endsWith("stop its brokers first"));
+    }
+}

@@ -1,0 +1,97 @@
+package io.mqcontroller.controller.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.mqcontroller.controller.api.Flapping;
+import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.state.Explanation;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the backoff from replacing late masters. Time is virtual. */
+class FlappingTest {
+    private final CoreHarness h = CoreHarness.leading();
+    private final Agents agents = new Agents(h);
+    private final List<Agent> replicas = agents.group("g", 2);
+    private final Agent one = replicas.get(0);
+    private final Agent two = replicas.get(1);
+
+    /** Leaves replica 2 as master. */
+    private void failOverThreeTimes(boolean restarts) {
+        for (Agent master : List.of(one, two, one)) {
+            master.freeze();
+            agents.pass(3_000);
+            assertNotEquals(master.broker.id, h.master("g"));
+            if (restarts) {
+                master.register().value();
+            }
+            master.broker.beating = true;
+            agents.pass(1_000);
+            agents.inSync("g", 1, 2);
+        }
+    }
+
+    @Test
+    void aLateMasterThatReturnsInTimeStays() {
+        failOverThreeTimes(false);
+        int epoch = h.group("g").masterEpoch();
+        two.freeze();
+        agents.pass(3_000);
+        assertEquals(
+                Optional.of(Explanation.Why.FLAPPING_BACKOFF),
+                h.details("g").trouble().why());
+        assertEquals(List.of(CoreHarness.key("g")), h.core.view().problems().flapping());
+        two.broker.beating = true;
+        agents.pass(5_000);
+        assertEquals(epoch, h.group("g").masterEpoch());
+    }
+
+    @Test
+    void theBackoffEndsGrowsAndIsForgotten() {
+        failOverThreeTimes(false);
+        two.freeze();
+        agents.pass(4_100);
+        assertEquals(1, h.master("g"));
+        h.follow(CoreHarness.OTHER);
+        h.lead(2);
+        assertEquals(new Flapping(4, 4_000), h.details("g").flapping());
+        agents.pass(Flapping.WINDOW_MS);
+        assertEquals(Flapping.NONE, h.details("g").flapping());
+    }
+
+    @Test
+    void aCompanionsReportIsNotDelayed() {
+        failOverThreeTimes(false);
+        two.ended(h.group("g").masterEpoch());
+        assertEquals(1, h.master("g"));
+    }
+
+    @Test
+    void aClosedConnectionEndsTheBackoff() {
+        failOverThreeTimes(false);
+        two.freeze();
+        agents.pass(2_500);
+        assertEquals(2, h.master("g"));
+        two.kill();
+        agents.pass(60);
+        assertEquals(1, h.master("g"));
+    }
+
+    @Test
+    void realCrashesAddNoBackoff() {
+        failOverThreeTimes(true);
+        assertEquals(new Flapping(3, 0), h.details("g").flapping());
+    }
+
+    @Test
+    void aFollowerThatCatchesUpDoesNotCountOldElections() {
+        failOverThreeTimes(false);
+        CoreHarness next = new CoreHarness();
+        next.follow(CoreHarness.OTHER);
+        next.deliver(new ControllerEvent.Committed(h.raft.log));
+        next.lead(2);
+        assertEquals(Flapping.NONE, next.details("g").flapping());
+    }
+}

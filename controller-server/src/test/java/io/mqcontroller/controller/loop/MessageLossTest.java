@@ -1,0 +1,228 @@
+package io.mqcontroller.controller.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
+import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.GroupProblem.Reason;
+import io.mqcontroller.controller.history.HistoryEvent.Kind;
+import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.MessageLoss.State;
+import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.Tails;
+import io.mqcontroller.controller.state.Truncation;
+import io.mqcontroller.controller.state.Truncation.Acknowledged;
+import io.mqcontroller.controller.state.Truncations;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests how losses are estimated, counted, reported and resolved. */
+class MessageLossTest {
+    private final CoreHarness h = CoreHarness.leading();
+    private final Agents agents = new Agents(h);
+    private final List<Agent> replicas = agents.group("g", 2);
+    private final Agent one = replicas.get(0);
+    private final Agent two = replicas.get(1);
+
+    private void write(long masterEnd, long slaveEnd) {
+        one.broker.epoch = 1;
+        two.broker.epoch = 1;
+        one.broker.maxOffset = masterEnd;
+        two.broker.maxOffset = slaveEnd;
+        agents.pass(5_000);
+    }
+
+    private void failOver(long endAtPromotion) {
+        one.kill();
+        agents.pass(4_000);
+        assertEquals(2, h.master("g"));
+        two.broker.maxOffset = endAtPromotion;
+        two.broker.epoch = h.group("g").masterEpoch();
+        agents.pass(2_000);
+    }
+
+    private void report(Truncation... tails) {
+        one.broker.beating = true;
+        one.status = new AgentStatus(
+                0,
+                0,
+                List.of(),
+                "",
+                Optional.empty(),
+                "",
+                BrokerRelease.UNKNOWN,
+                Optional.of(new Truncations(List.of(tails), 0, 2)),
+                Optional.empty());
+        agents.pass(2_000);
+    }
+
+    private MessageLoss onlyLoss() {
+        assertEquals(1, h.group("g").losses().size(), h.group("g").losses().toString());
+        return h.group("g").losses().get(0);
+    }
+
+    private List<MessageLoss> dismiss(String id) {
+        return h.ask(
+                        RequestHandler::dismissLosses,
+                        new ControllerService.DismissLosses(CoreHarness.ref("g"), Optional.empty(), id))
+                .value();
+    }
+
+    private CoreHarness.Answer<ConnectionId> locate(long id) {
+        return h.ask(
+                RequestHandler::locateTruncations,
+                new ControllerService.ReplicaRef(CoreHarness.ref("g"), new BrokerId(id)));
+    }
+
+    @Test
+    void aLossIsEstimatedThenCountedThenRecovered() {
+        write(9_000, 1_000);
+        failOver(1_000);
+        assertEquals(8_000, onlyLoss().bytes());
+        assertEquals("LOST_MESSAGES", h.problems().summary().code());
+        assertEquals(
+                Optional.of(Reason.NO_OTHER_IN_SYNC),
+                h.details("g").problem().orElseThrow().replicaReason());
+
+        report(Tails.open("t"));
+        assertEquals(
+                "replica 1 truncated 364 messages (5.6 MiB), which may have been acknowledged",
+                onlyLoss().text());
+        assertEquals(
+                "1 of 1 group has lost 364 messages that may have been acknowledged: g",
+                h.problems().summary().text());
+
+        report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.OPEN, 300));
+        assertEquals(64, onlyLoss().lostMessages());
+        assertEquals(2, h.events(Kind.MESSAGES_LOST).size(), "progress is no event");
+
+        report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.RESENT, 364));
+        assertEquals(State.RECOVERED, onlyLoss().state());
+        assertEquals(1, h.events(Kind.LOSS_RESOLVED).size());
+        assertEquals(0, h.problems().summary().critical());
+        report();
+        assertEquals(List.of(), h.group("g").losses());
+    }
+
+    @Test
+    void anOldHeartbeatOfTheWinnerIsNoLoss() {
+        write(9_000, 1_000);
+        failOver(9_000);
+        assertEquals(List.of(), h.group("g").losses());
+    }
+
+    @Test
+    void aNewLeaderEstimatesFromTheRecordedMarks() {
+        write(9_000, 1_000);
+        CoreHarness next = new CoreHarness();
+        next.deliver(new ControllerEvent.Committed(h.raft.log));
+        next.lead(2);
+        Agents survivors = new Agents(next);
+        Agent slave = survivors.unregistered("g", 2);
+        slave.broker.address = two.broker.address;
+        slave.broker.maxOffset = 1_000;
+        survivors.pass(5_000);
+        slave.broker.epoch = 2;
+        survivors.pass(1_000);
+        assertEquals(8_000, next.group("g").losses().get(0).bytes());
+    }
+
+    @Test
+    void theUnacknowledgedTailOfAnAllAckGroupIsHarmless() {
+        one.rule = AckRule.ALL_IN_SYNC;
+        write(9_000, 1_000);
+        failOver(1_000);
+        report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
+        assertEquals(State.HARMLESS, onlyLoss().state());
+        assertEquals(List.of(), h.events(Kind.MESSAGES_LOST));
+        assertEquals(1, h.events(Kind.TAIL_TRUNCATED).size());
+    }
+
+    @Test
+    void anUncleanElectionLosesMessagesEvenWithAllAck() {
+        one.rule = AckRule.ALL_IN_SYNC;
+        agents.inSync("g", 1);
+        write(9_000, 1_000);
+        one.kill();
+        agents.pass(4_000);
+        h.ask(
+                        RequestHandler::electMaster,
+                        new ControllerService.ElectMaster(CoreHarness.ref("g"), Optional.of(two.id()), true, true))
+                .value();
+        assertEquals(8_000, onlyLoss().bytes());
+        report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
+        assertEquals("t", onlyLoss().id());
+        assertTrue(onlyLoss().isOpen());
+    }
+
+    @Test
+    void aLossStaysOpenWhenItsMessagesAreGone() {
+        write(9_000, 1_000);
+        failOver(1_000);
+        report();
+        assertTrue(onlyLoss().isOpen());
+        report(Tails.open("t"));
+        report();
+        assertTrue(onlyLoss().isOpen());
+    }
+
+    @Test
+    void aDismissedEstimateReopensWithItsCountButADismissedCountStaysClosed() {
+        write(9_000, 1_000);
+        failOver(1_000);
+        assertEquals(List.of(), dismiss("another"));
+        assertEquals(1, dismiss("epoch-2").size());
+        assertEquals(List.of(), dismiss(""));
+        report(Tails.open("t"));
+        assertTrue(onlyLoss().isOpen());
+        dismiss("");
+        report(Tails.open("t"));
+        assertEquals(State.DISMISSED, onlyLoss().state());
+    }
+
+    @Test
+    void lossesAreBoundedAndAnUnchangedReportIsNotReplicated() {
+        for (int i = 0; i < 40; i++) {
+            report(Tails.open("t" + i));
+        }
+        assertEquals(32, h.group("g").losses().size());
+        dismiss("t0");
+        agents.pass(1_000);
+        assertEquals("t39", h.group("g").losses().get(31).id());
+        int proposals = h.raft.proposalCount;
+        agents.pass(5_000);
+        assertEquals(proposals, h.raft.proposalCount);
+    }
+
+    @Test
+    void nothingIsRecordedWhileAnOlderControllerIsAMember() {
+        report(Tails.open("t"));
+        CoreHarness mixed = CoreHarness.leading();
+        mixed.raft.allKnow = false;
+        Agent agent = new Agents(mixed).start("g", 1);
+        agent.status = one.status;
+        agent.beat();
+        assertFalse(mixed.group("g").needsVersion7());
+        mixed.raft.allKnow = true;
+        agent.beat();
+        assertTrue(mixed.group("g").hasOpenLoss());
+    }
+
+    @Test
+    void onlyALiveAgentThatReportsTruncationsIsAsked() {
+        report();
+        assertEquals(one.broker.connection, locate(1).value().value());
+        assertEquals(Refusal.PRECONDITION_FAILED, locate(2).refusal());
+        assertEquals(Refusal.UNKNOWN_REPLICA, locate(3).refusal());
+        one.kill();
+        assertEquals(Refusal.REPLICA_NOT_ALIVE, locate(1).refusal());
+    }
+}

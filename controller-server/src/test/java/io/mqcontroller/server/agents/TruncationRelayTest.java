@@ -1,0 +1,139 @@
+package io.mqcontroller.server.agents;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.config.UserRole;
+import io.mqcontroller.controller.history.OperatorActions;
+import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.RelayedTruncationResponse;
+import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
+import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.controller.TruncatedMessage;
+import io.mqcontroller.proto.controller.TruncationAction;
+import io.mqcontroller.proto.controller.TruncationRequest;
+import io.mqcontroller.proto.controller.TruncationResponse;
+import io.mqcontroller.server.access.Caller;
+import io.mqcontroller.server.access.Right;
+import io.mqcontroller.server.messages.AgentRequests;
+import io.mqcontroller.wire.CloseReason;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class TruncationRelayTest {
+    private static final Caller ANONYMOUS = Caller.unknown(false, "127.0.0.1:5");
+
+    private final AgentChannel agent = AgentChannel.greeted();
+    private final TruncationRelay relay = new TruncationRelay(
+            agent.service,
+            agent.connections,
+            new OperatorActions(AgentChannel.SELF, AgentChannel::leading, agent.history));
+
+    @AfterEach
+    void release() {
+        AgentChannel.releaseAll();
+    }
+
+    private static ReplicaTruncationRequest request(TruncationAction action, long position) {
+        return ReplicaTruncationRequest.newBuilder()
+                .setGroup(GroupName.newBuilder().setCluster("C").setBrokerName("b"))
+                .setBrokerId(1)
+                .setRequest(TruncationRequest.newBuilder()
+                        .setAction(action)
+                        .setId("t")
+                        .setPosition(position)
+                        .setCallerAuthenticated(true))
+                .build();
+    }
+
+    private CompletableFuture<ServerFrame.Builder> export(Caller caller, long position) throws Exception {
+        return relay.serve(
+                        request(TruncationAction.TRUNCATION_ACTION_EXPORT, position),
+                        new AgentRequests(new ConnectionId(9), true, caller.toString(), 1),
+                        caller)
+                .toCompletableFuture();
+    }
+
+    private static ClientFrame response(long relayId) {
+        return ClientFrame.newBuilder()
+                .setRequestId(2)
+                .setTruncation(RelayedTruncationResponse.newBuilder()
+                        .setRelayId(relayId)
+                        .setResponse(TruncationResponse.newBuilder()
+                                .addMessages(TruncatedMessage.newBuilder()
+                                        .setBody(ByteString.copyFrom(new byte[512 << 10])))))
+                .build();
+    }
+
+    @Test
+    void aLargeResponseReachesTheOperatorAndTheFirstPageTheHistory() throws Exception {
+        var first = export(ANONYMOUS, 0);
+        var second = export(ANONYMOUS, 7);
+        agent.receive();
+        ClientFrame response = response(agent.receive().getTruncation().getRelayId());
+        agent.send(response);
+        assertFalse(first.isDone());
+        assertEquals(
+                response.getTruncation().getResponse(),
+                second.join().getOperator().getTruncation());
+        assertNull(agent.receive());
+        assertEquals(
+                List.of("export truncated messages of replica 1: t"),
+                agent.history.all().stream()
+                        .map(seen -> seen.event().operation().orElseThrow().what())
+                        .toList());
+    }
+
+    @Test
+    void onlyAnOperatorCountsAsAuthenticated() throws Exception {
+        export(ANONYMOUS, 0);
+        assertFalse(agent.receive().getTruncation().getRequest().getCallerAuthenticated());
+        export(ANONYMOUS.as(UserRole.READER, "bob", Caller.Proof.SECRET), 0);
+        assertFalse(agent.receive().getTruncation().getRequest().getCallerAuthenticated());
+        export(ANONYMOUS.as(UserRole.OPERATOR, "ann", Caller.Proof.SECRET), 0);
+        assertTrue(agent.receive().getTruncation().getRequest().getCallerAuthenticated());
+    }
+
+    @Test
+    void aReaderMayOnlyList() {
+        for (TruncationAction action : EnumSet.complementOf(EnumSet.of(TruncationAction.UNRECOGNIZED))) {
+            ClientFrame frame = ClientFrame.newBuilder()
+                    .setOperator(OperatorRequest.newBuilder().setTruncation(request(action, 0)))
+                    .build();
+            assertEquals(
+                    action == TruncationAction.TRUNCATION_ACTION_LIST ? Right.READ : Right.OPERATE,
+                    ClientRights.of(frame));
+        }
+    }
+
+    @Test
+    void pendingRequestsAreBoundedAndFailWithTheConnection() throws Exception {
+        var first = export(ANONYMOUS, 0);
+        for (int i = 1; i < TruncationRelay.MAX_PENDING; i++) {
+            export(ANONYMOUS, i);
+        }
+        assertEquals(
+                StatusCode.OVERLOADED, export(ANONYMOUS, 0).join().getStatus().getCode());
+        agent.channel.close();
+        assertTrue(first.join().getStatus().getMessage().contains("disconnected"));
+        assertEquals(
+                StatusCode.UNKNOWN_OUTCOME,
+                export(ANONYMOUS, 0).join().getStatus().getCode());
+    }
+
+    @Test
+    void anUnrequestedLargeFrameClosesTheConnection() {
+        agent.send(response(1));
+        assertEquals(List.of(CloseReason.BAD_FRAME), agent.cuts);
+    }
+}

@@ -243,6 +243,8 @@ public final class FailoverTimes implements Callable<Integer> {
         TestCluster.Builder builder = TestCluster.of("failover-times")
                 .kind(group.build().kind())
                 .agents(group.agent() ? 2 : 0)
+                // Each run stands for an isolated fault, not for a flapping group. Other controllers ignore the key.
+                .controllerKey("flappingBackoffMaxSeconds", "0")
                 .brokerKey("allAckInSyncStateSet", Boolean.toString(group.rule() == Rule.ALL_ACK))
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
                 // RocketMQ's default; brokers in tests go without, to start sooner.

@@ -61,6 +61,8 @@ class IncidentReportsTest {
     @Test
     void aLossHidesNoOtherProblemOfItsGroup() {
         group.getProblemBuilder().setCode("MESSAGES_LOST");
+        group.addLossesBuilder().setState("OPEN");
+        ctl.expect(0, "group list", "lost messages");
         ctl.expect(0, "group check");
         group.getReplicaProblemBuilder().setCode("MASTER_NOT_CONFIRMED").setText("is fenced");
         ctl.expect(1, "group check");

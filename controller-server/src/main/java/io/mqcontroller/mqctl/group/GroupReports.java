@@ -142,13 +142,21 @@ public final class GroupReports {
                     setOf(group),
                     group.getSyncStateSetEpoch(),
                     alive(group) + "/" + group.getReplicasCount(),
-                    stateOf(group).cell(),
+                    stateCell(group),
                     drained(group),
                     group.hasProblem() ? Problems.since(group.getProblem().getSinceWallMs()) : Table.NOTHING,
                     problem(group));
             fields.add(fields(group));
         }
         return new Report("Groups").field("groups", fields).table(table);
+    }
+
+    /** The state describes the replicas, but people must not read "ok" beside an open loss. */
+    private static Cell stateCell(GroupDetails group) {
+        State state = stateOf(group);
+        return state == State.OK && Loss.recordedIn(group).stream().anyMatch(Loss::isOpen)
+                ? new Cell("lost messages", state.text(), Tone.BAD)
+                : state.cell();
     }
 
     /** Without its name, which stands in the same row. */

@@ -38,6 +38,11 @@ public final class OperatorCommand {
 
     /** Runs it to its end. */
     public Result run(String... arguments) {
+        return runWithin(TIMEOUT_S, arguments);
+    }
+
+    /** Runs a long command to its end. */
+    public Result runWithin(long timeoutS, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Product.underTest().mqctl().toString());
         command.addAll(List.of(arguments));
@@ -58,9 +63,9 @@ public final class OperatorCommand {
                     CompletableFuture.supplyAsync(() -> text(process.errorReader(StandardCharsets.UTF_8)));
             CompletableFuture<String> output =
                     CompletableFuture.supplyAsync(() -> text(process.inputReader(StandardCharsets.UTF_8)));
-            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
+            if (!process.waitFor(timeoutS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IllegalStateException(command + " did not end within " + TIMEOUT_S + " s");
+                throw new IllegalStateException(command + " did not end within " + timeoutS + " s");
             }
             return new Result(process.exitValue(), output.join(), errors.join());
         } catch (IOException e) {

@@ -1,9 +1,9 @@
 package io.mqcontroller.server.agents;
 
-import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.server.access.Caller;
 import io.mqcontroller.server.access.ReplicaClaim;
 import io.mqcontroller.server.access.Right;
@@ -88,8 +88,13 @@ final class ClientRights {
                     SNAPSHOT,
                     NODE_DRAIN,
                     COMPARE_LOGS,
-                    COMMIT_NOTHING, DISMISS_LOSS, PAUSE_ELECTIONS -> Right.OPERATE;
-case TRUNCATION -> request.getTruncation().getRequest().getAction() == TruncationAction.TRUNCATION_ACTION_LIST ? Right.READ : Right.OPERATE;
+                    COMMIT_NOTHING,
+                    DISMISS_LOSS,
+                    PAUSE_ELECTIONS -> Right.OPERATE;
+            case TRUNCATION ->
+                request.getTruncation().getRequest().getAction() == TruncationAction.TRUNCATION_ACTION_LIST
+                        ? Right.READ
+                        : Right.OPERATE;
             case KIND_NOT_SET -> Right.NONE;
         };
     }

@@ -239,6 +239,8 @@ class ConsoleIT {
                     text -> text.contains("9,216") && text.contains("1,024"));
             browser.press("Escape");
             group.broker(1).die();
+            // The estimate waits for the new master's first heartbeat under its epoch.
+            group.broker(2).report(group.awaitMaster(2).masterEpoch(), 1_024);
             String lost = group.name() + " lost messages that may have been acknowledged";
             await("the headline", () -> browser.text("#headline"), text -> text.contains(lost));
             browser.click("#headline a[href$='/" + group.name() + "']");

@@ -38,6 +38,11 @@ public record QueueClient(Path folder, String address) {
         return offsetIn(run(List.of("send", topic, String.join(",", keys), Integer.toString(bodyBytes)), properties));
     }
 
+    /** Sends a half message, and ends its transaction with {@code commit} or {@code rollback}, or leaves it {@code open}. */
+    public void transact(String topic, String key, String outcome) throws IOException {
+        run(List.of("transact", topic, key, outcome));
+    }
+
     /** Reads to the end of the queue, and commits nothing. */
     public QueueReading read(String topic, String group, long from) throws IOException {
         List<String> report = run(List.of("read", topic, group, Long.toString(from)));

@@ -83,6 +83,20 @@ final class Applications {
         });
     }
 
+    /** The filler comes first, so that no stalled slave finds these messages in its socket. */
+    void sendUnreplicated(List<Topic> topics) throws IOException {
+        QueueClient master = clientOf(cluster.master().address());
+        int bodyBytes = OperatedGroup.FILE_BYTES * 7 / 8;
+        for (int sent = 0; sent < StalledFailover.BEYOND_SOCKET_BYTES; sent += bodyBytes) {
+            master.send(FILLER, List.of("filler"), bodyBytes, List.of());
+        }
+        for (Topic topic : topics) {
+            List<String> keys = nextKeys(topic);
+            master.send(topic.name(), keys, BODY_BYTES, topic.messageProperties());
+            historyOf(topic).onUnreplicatedAcknowledgement(keys);
+        }
+    }
+
     /** Sends as a producer with a stale route does. The broker may reject the message, but what it acknowledges counts. */
     void offer(Broker broker) {
         for (Topic topic : topics()) {
@@ -94,13 +108,18 @@ final class Applications {
         }
     }
 
-    private void sendOnce(QueueClient broker, Topic topic) throws IOException {
+    private List<String> nextKeys(Topic topic) {
         List<String> keys = Stream.generate(() -> "m" + nextKey++)
                 .limit(topic.type() == Topic.Type.BATCH ? BATCH_SIZE : 1)
                 .toList();
-        QueueHistory history = historyOf(topic);
-        history.onSend(keys);
-        history.onAcknowledgement(keys, broker.send(topic.name(), keys, BODY_BYTES, topic.messageProperties()));
+        historyOf(topic).onSend(keys);
+        return keys;
+    }
+
+    private void sendOnce(QueueClient broker, Topic topic) throws IOException {
+        List<String> keys = nextKeys(topic);
+        historyOf(topic)
+                .onAcknowledgement(keys, broker.send(topic.name(), keys, BODY_BYTES, topic.messageProperties()));
     }
 
     /** Makes the commit log continue in a file that holds no message of the topics. */

@@ -38,6 +38,11 @@ record LifecyclePlan(long seed, int replicas, List<Step> steps) {
         }
     }
 
+    /** Such a group has no all-ack, and resends truncated messages automatically. Its disks survive. */
+    static boolean isAsynchronous(long seed) {
+        return Math.floorMod(seed, 7) == 4;
+    }
+
     static LifecyclePlan draw(long seed) {
         return new Draft(seed).complete();
     }
@@ -63,6 +68,22 @@ record LifecyclePlan(long seed, int replicas, List<Step> steps) {
             Arrays.stream(Topic.Type.values()).forEach(type -> create(new Topic("t" + type.ordinal(), type)));
             addFor(Kind.SEND, topics);
             addFor(Kind.CONSUME, someTopics());
+            if (isAsynchronous(seed)) {
+                loseTails();
+            } else {
+                playEpisodes();
+            }
+            List.copyOf(deleted).forEach(this::recreate);
+            for (int i = 1; i < replicas; i++) {
+                add(Kind.SWITCH_OVER);
+                addFor(Kind.SEND, topics);
+                addFor(Kind.CONSUME, topics);
+            }
+            add(Kind.CHECK);
+            return new LifecyclePlan(seed, initialReplicas, List.copyOf(steps));
+        }
+
+        private void playEpisodes() {
             Episode episode = Episode.values()[Math.floorMod(seed, Episode.values().length)];
             int startsLeft = BROKER_STARTS - replicas - episode.brokerStarts;
             play(episode);
@@ -74,14 +95,19 @@ record LifecyclePlan(long seed, int replicas, List<Step> steps) {
                 startsLeft -= episode.brokerStarts;
                 play(episode);
             }
-            List.copyOf(deleted).forEach(this::recreate);
-            for (int i = 1; i < replicas; i++) {
-                add(Kind.SWITCH_OVER);
-                addFor(Kind.SEND, topics);
-                addFor(Kind.CONSUME, topics);
+        }
+
+        private void loseTails() {
+            for (int starts = replicas; starts < BROKER_STARTS; starts++) {
+                workOnTopics();
+                add(Kind.CHECK);
+                addFor(Kind.LOSE_TAIL, topics);
+                addFor(Kind.SEND, someTopics());
+                if (random.nextBoolean()) {
+                    add(Kind.RESTART_CONTROLLER);
+                }
+                add(Kind.START, Kind.CHECK);
             }
-            add(Kind.CHECK);
-            return new LifecyclePlan(seed, initialReplicas, List.copyOf(steps));
         }
 
         private void play(Episode episode) {

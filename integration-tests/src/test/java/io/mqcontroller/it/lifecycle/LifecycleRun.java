@@ -41,7 +41,7 @@ final class LifecycleRun {
     }
 
     static void run(LifecyclePlan plan) throws IOException {
-        try (OperatedGroup group = new OperatedGroup()) {
+        try (OperatedGroup group = new OperatedGroup(LifecyclePlan.isAsynchronous(plan.seed()))) {
             LifecycleRun run = new LifecycleRun(group);
             try {
                 run.play(plan);
@@ -87,6 +87,10 @@ final class LifecycleRun {
             case RESTART_CONTROLLER -> group.restartController();
             case KILL_MASTER -> kill(cluster.master());
             case KILL_SLAVE -> kill(group.slave(step.choice()));
+            case LOSE_TAIL -> {
+                victim = cluster.master();
+                group.loseTail(() -> applications.sendUnreplicated(step.topics()));
+            }
             case KILL_ALL -> {
                 victim = group.replicas().get(step.choice() % group.replicas().size());
                 offsetsMayBeStale = true;

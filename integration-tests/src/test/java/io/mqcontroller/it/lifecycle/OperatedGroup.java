@@ -14,11 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One controller and one group with the agent and all-ack, and what an operator does to them. */
+/** One controller and one group with the agent, and what an operator does to them. */
 final class OperatedGroup implements AutoCloseable {
     static final int FILE_BYTES = 256 * 1024;
     static final long WITHIN_SECONDS = 40;
 
+    private final boolean asynchronous;
     private final TestCluster cluster;
     private final OperatorCommand mqctl;
     /** The replica that has not been master for the longest time comes first. */
@@ -26,7 +27,8 @@ final class OperatedGroup implements AutoCloseable {
     /** The offset before which the files of the commit log have expired. */
     private long expiredBefore;
 
-    OperatedGroup() {
+    OperatedGroup(boolean asynchronous) {
+        this.asynchronous = asynchronous;
         cluster = TestCluster.of("lifecycle")
                 .kind(ControllerKind.OURS)
                 .controllers(1)
@@ -35,9 +37,10 @@ final class OperatedGroup implements AutoCloseable {
         mqctl = new OperatorCommand(cluster.folder(), cluster.controllers().addresses());
     }
 
-    private static Map<String, String> brokerKeys() {
+    private Map<String, String> brokerKeys() {
         Map<String, String> keys = new TreeMap<>();
-        keys.put("allAckInSyncStateSet", "true");
+        keys.put("allAckInSyncStateSet", Boolean.toString(!asynchronous));
+        keys.put("resendTruncatedMessages", Boolean.toString(asynchronous));
         keys.put("autoCreateTopicEnable", "false");
         keys.put("timerWheelEnable", "true");
         // Each flush compares all 38 MB of the wheel.
@@ -88,6 +91,9 @@ final class OperatedGroup implements AutoCloseable {
         Broker broker = cluster.add(brokerKeys());
         broker.use(BrokerKind.WITH_AGENT);
         broker.addJvmOption("-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
+        if (asynchronous) {
+            StalledFailover.configure(broker);
+        }
         EarlyCleanup.install(broker);
         return broker;
     }
@@ -145,6 +151,10 @@ final class OperatedGroup implements AutoCloseable {
                 view -> view.master().isPresent() && !view.inSync().contains(id));
         // The companion has reported the death. It would keep the port if the store were emptied.
         broker.close();
+    }
+
+    void loseTail(StalledFailover.Sends sends) throws IOException {
+        StalledFailover.run(cluster, slaves(), sends);
     }
 
     /** The controller dies first, so the SyncStateSet keeps all members. */

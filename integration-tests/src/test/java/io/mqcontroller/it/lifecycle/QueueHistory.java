@@ -70,6 +70,11 @@ final class QueueHistory {
         }
     }
 
+    /** These messages are truncated and resent, so they must be delivered, but under other offsets. */
+    void onUnreplicatedAcknowledgement(List<String> keys) {
+        pending.addAll(keys);
+    }
+
     /** Fixes the offsets that a master has shown. Those of a reading with violations prove nothing. */
     void onCorrectReading(QueueReading reading) {
         for (Delivery delivery : reading.deliveries()) {

@@ -26,6 +26,8 @@ record Step(Kind kind, List<Topic> topics, int choice) {
         RESTART_CONTROLLER,
         KILL_MASTER,
         KILL_SLAVE,
+        /** The slaves stall while the master acknowledges messages of the topics. The master is killed, and is the victim. */
+        LOSE_TAIL,
         /** Kills the controller and all brokers, and restarts the controller. Any of the brokers is the victim. */
         KILL_ALL,
         /** Takes a snapshot of a slave's store. */

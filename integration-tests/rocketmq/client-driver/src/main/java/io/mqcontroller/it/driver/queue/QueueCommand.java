@@ -29,6 +29,7 @@ import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.EndTransactionRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.PullMessageRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.SendMessageRequestHeader;
@@ -44,6 +45,7 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
  * create TOPIC [ATTRIBUTE=VALUE]...
  * delete TOPIC
  * send TOPIC KEY[,KEY]... BODY_BYTES [PROPERTY=VALUE]...    OFFSET offset; several keys are one batch
+ * transact TOPIC KEY commit|rollback|open
  * read TOPIC GROUP FROM                                     MESSAGE offset key ..., then OFFSET end
  * query TOPIC GROUP                                         OFFSET committed; 0 if there is none
  * commit TOPIC GROUP OFFSET
@@ -79,6 +81,7 @@ public final class QueueCommand {
             case "create" -> createTopic(args.get(0), args.subList(1, args.size()));
             case "delete" -> CLIENT.deleteTopicInBroker(address, args.get(0), TIMEOUT_MS);
             case "send" -> send(args.get(0), args.get(1), Integer.parseInt(args.get(2)), args.subList(3, args.size()));
+            case "transact" -> transact(args.get(0), args.get(1), args.get(2));
             case "read" -> read(args.get(0), args.get(1), Long.parseLong(args.get(2)));
             case "query" -> CommandReport.line("OFFSET " + query(args.get(0), args.get(1)));
             case "commit" -> commit(args.get(0), args.get(1), Long.parseLong(args.get(2)));
@@ -88,7 +91,7 @@ public final class QueueCommand {
             case "offsets" -> reportOffsets();
             default ->
                 throw new IllegalArgumentException("unknown action \"" + action
-                        + "\"; expected group, create, delete, send, read, query, commit, reset or offsets");
+                        + "\"; expected group, create, delete, send, transact, read, query, commit, reset or offsets");
         }
     }
 
@@ -104,10 +107,10 @@ public final class QueueCommand {
         CLIENT.createTopic(address, TopicValidator.AUTO_CREATE_TOPIC_KEY_TOPIC, topic, TIMEOUT_MS);
     }
 
-    private void send(String topic, String keys, int bodyBytes, List<String> properties) throws Exception {
+    private SendResult send(String topic, String keys, int bodyBytes, List<String> properties) throws Exception {
         List<Message> messages = new ArrayList<>();
         for (String key : keys.split(",", -1)) {
-            Message message = new Message(topic, "", key, new byte[bodyBytes]);
+            Message message = new Message(topic, "", key, "x".repeat(bodyBytes).getBytes(StandardCharsets.UTF_8));
             pairs(properties).forEach((name, value) -> MessageAccessor.putProperty(message, name, value));
             MessageClientIDSetter.setUniqID(message);
             messages.add(message);
@@ -130,6 +133,26 @@ public final class QueueCommand {
             throw new IllegalStateException("not acknowledged: " + result.getSendStatus());
         }
         CommandReport.line("OFFSET " + result.getQueueOffset());
+        return result;
+    }
+
+    private void transact(String topic, String key, String outcome) throws Exception {
+        SendResult half = send(topic, key, 1, List.of("TRAN_MSG=true", "PGROUP=queue"));
+        if (outcome.equals("open")) {
+            return;
+        }
+        EndTransactionRequestHeader header = new EndTransactionRequestHeader();
+        header.setTopic(topic);
+        header.setProducerGroup("queue");
+        header.setMsgId(half.getMsgId());
+        header.setTranStateTableOffset(half.getQueueOffset());
+        header.setCommitLogOffset(
+                MessageDecoder.decodeMessageId(half.getOffsetMsgId()).getOffset());
+        header.setCommitOrRollback(
+                outcome.equals("commit")
+                        ? MessageSysFlag.TRANSACTION_COMMIT_TYPE
+                        : MessageSysFlag.TRANSACTION_ROLLBACK_TYPE);
+        invoke(RemotingCommand.createRequestCommand(RequestCode.END_TRANSACTION, header));
     }
 
     private static Message batchOf(List<Message> messages) {
@@ -217,11 +240,15 @@ public final class QueueCommand {
     /** A slave forwards a query to its master, but responds to this request itself. */
     private void reportOffsets() throws Exception {
         RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
+        CommandReport.line(new String(invoke(request).getBody(), StandardCharsets.UTF_8));
+    }
+
+    private RemotingCommand invoke(RemotingCommand request) throws Exception {
         RemotingCommand response = CLIENT.getRemotingClient().invokeSync(address, request, TIMEOUT_MS);
         if (response.getCode() != ResponseCode.SUCCESS) {
             throw new MQBrokerException(response.getCode(), response.getRemark());
         }
-        CommandReport.line(new String(response.getBody(), StandardCharsets.UTF_8));
+        return response;
     }
 
     private static Map<String, String> pairs(List<String> assignments) {

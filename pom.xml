@@ -62,6 +62,8 @@
     <it.excludes>None</it.excludes>
     <!-- How many integration test classes run at a time. -->
     <it.forks>2</it.forks>
+    <!-- Multiplies the time for which a test waits for a condition of its cluster. -->
+    <it.patience>1</it.patience>
     <it.networkIncludes>None</it.networkIncludes>
     <test.tags>!extended</test.tags>
     <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
@@ -251,6 +253,7 @@
         <it.includes>*IT</it.includes>
         <it.excludes>${it.basic}</it.excludes>
         <it.forks>3</it.forks>
+        <it.patience>3</it.patience>
         <it.networkIncludes>*IT</it.networkIncludes>
         <test.tags>extended</test.tags>
       </properties>

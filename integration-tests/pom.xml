@@ -20,8 +20,6 @@
     <it.skipNetwork>false</it.skipNetwork>
     <!-- True: leave out the tests that need strace and the permission to trace processes. -->
     <it.skipStrace>false</it.skipStrace>
-    <!-- So many times longer is waited for everything, on a machine that is busy with other things. -->
-    <it.patience>1</it.patience>
     <!-- How long clients whose history is checked go on, at least; each round of faults takes about 15 s. -->
     <it.historySeconds>10</it.historySeconds>
   </properties>

@@ -59,6 +59,8 @@ final class AdminCommands {
     }
 
     private void look() {
+        // A cold mqadmin can spend the timeout of its first request on loading its classes.
+        admin.run("getControllerMetaData", "-a", controller);
         step("metadata", "getControllerMetaData", "-a", controller);
         step("metadata from nobody", "getControllerMetaData", "-a", "127.0.0.1:1");
         step("set", "getSyncStateSet", "-a", controller, "-b", TestCluster.GROUP);

@@ -34,6 +34,8 @@ public final class ApacheCommand {
             Path home, String jvmOptions, String classPath, String mainClass, String... arguments) {
         List<String> command = new ArrayList<>(List.of(Checkout.java()));
         command.addAll(List.of(jvmOptions.split(" ")));
+        // Verifying RocketMQ's released classes slows each of hundreds of starts. Our launchers keep the verification.
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         // A broker of 5.1 that starts after a crash unmaps its index files by hand.
         command.add("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
         command.add("--add-opens=java.base/java.nio=ALL-UNNAMED");

@@ -76,9 +76,8 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
                     "agent: {} ended at offset {}, and begins again with the message at {}", id, end, entry.position());
             host.rewindConsumers(id);
         }
-        // A read may have created an empty queue before the type of its topic was known.
         queue = queues.find(id);
-        if (end > 0 || (queue != null && StoreQueues.isBatch(queue) != queues.createsBatchQueues(id.topic()))) {
+        if (end > 0 || (queue != null && !canBeginWith(queue, entry))) {
             queues.delete(id);
             // RocksDB would take the entry without listing the queue again.
             queues.find(id);
@@ -90,6 +89,15 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
                 && store.findConsumeQueue(id.topic(), id.number()) instanceof ConsumeQueue) {
             queues.beginAt(id, entry.offset());
         }
+    }
+
+    /**
+     * A read may have created an empty queue before the type of its topic was known. In RocksDB, a read during a deletion may also have
+     * stored the old minimum offset again, and consumers would skip the new messages up to it.
+     */
+    private boolean canBeginWith(ConsumeQueueInterface empty, QueueEntry first) {
+        return StoreQueues.isBatch(empty) == queues.createsBatchQueues(empty.getTopic())
+                && (first.offset() > 0 || empty.getMinOffsetInQueue() <= 0);
     }
 
     /** The end of the last message that was given an entry since the last truncation, or 0. */

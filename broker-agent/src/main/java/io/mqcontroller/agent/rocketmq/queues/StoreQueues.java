@@ -219,7 +219,8 @@ final class StoreQueues {
     private boolean isEmptied(ConsumeQueueInterface queue, long position) {
         if (storage.isRocksDb()) {
             // The first entry is never truncated, and would point to the next message of any topic.
-            return queue.getMaxPhysicOffset() >= position
+            // If the queue was read while it was empty, RocketMQ reports the start of the log as that entry's position.
+            return (queue.getMaxPhysicOffset() >= position || end(queue) == 1)
                     && state(QueueId.of(queue)).firstPosition() >= position;
         }
         // Older releases keep the minimum offset, and consumers would skip the next messages up to it.

@@ -12,6 +12,8 @@ import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
 import java.io.RandomAccessFile;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -176,9 +178,7 @@ class ReplicatedQueuesTest {
 
     @Test
     void aQueueInRocksDbLosesItsOnlyMessageWithATruncation() throws Exception {
-        group = new LifecycleGroup(folder, true, Set.of());
-        group.begin(group.newReplica(new Storage(true, 16)));
-        DefaultMessageStore store = group.master().store();
+        DefaultMessageStore store = beginWithRocksDb();
         long end = store.getMaxPhyOffset();
         createAndSend(Kind.SIMPLE, FIRST, 1);
         group.check();
@@ -223,6 +223,39 @@ class ReplicatedQueuesTest {
 
             assertEquals(0, store.getMaxOffsetInQueue("t", 0));
         }
+    }
+
+    @Test
+    void aQueueInRocksDbDoesNotInheritTheMinimumOffsetOfADeletedOne() throws Exception {
+        DefaultMessageStore store = beginWithRocksDb();
+        createAndSend(Kind.SIMPLE, FIRST, 2);
+        group.expire(List.of(group.master()));
+        group.delete("t");
+        // The last step of a read of the minimum offset that the deletion has overtaken.
+        Field offsets = store.getQueueStore().getClass().getDeclaredField("rocksDBConsumeQueueOffsetTable");
+        offsets.setAccessible(true);
+        Method update = offsets.getType()
+                .getDeclaredMethod("updateCqOffset", String.class, int.class, long.class, long.class, boolean.class);
+        update.setAccessible(true);
+        update.invoke(offsets.get(store.getQueueStore()), "t", 0, store.getMinPhyOffset(), 2L, false);
+
+        createAndSend(Kind.SIMPLE, FIRST, 5);
+
+        group.check();
+    }
+
+    @Test
+    void aQueueInRocksDbThatWasReadWhileEmptyLosesAllMessagesWithATruncation() throws Exception {
+        DefaultMessageStore store = beginWithRocksDb();
+        long end = store.getMaxPhyOffset();
+        assertEquals(0, store.getMinOffsetInQueue("t", 0));
+        createAndSend(Kind.SIMPLE, FIRST, 3);
+        group.check();
+
+        StoreTruncation.cut(store, end);
+
+        assertEquals(0, store.getMaxOffsetInQueue("t", 0));
+        assertEquals(1, store.getMaxOffsetInQueue("filler", 0));
     }
 
     @Test
@@ -342,6 +375,12 @@ class ReplicatedQueuesTest {
         group = new LifecycleGroup(Files.createTempDirectory(folder, "group"), false, mutants);
         group.begin(group.newReplica(Storage.FILES));
         slave = group.newReplica(Storage.FILES);
+    }
+
+    private DefaultMessageStore beginWithRocksDb() throws Exception {
+        group = new LifecycleGroup(folder, true, Set.of());
+        group.begin(group.newReplica(new Storage(true, 16)));
+        return group.master().store();
     }
 
     private void createAndSend(Kind kind, QueueId queue, int messages) {

@@ -60,6 +60,7 @@ final class CompactedQueue {
                     id,
                     directories.discard(id));
         }
+        directories.removeUnwrittenFiles(id);
         log = new OpenLog(store, home, id);
         next = log.end();
         complete = directories.isComplete(id);

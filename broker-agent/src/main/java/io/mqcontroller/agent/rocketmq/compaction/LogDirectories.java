@@ -3,11 +3,15 @@ package io.mqcontroller.agent.rocketmq.compaction;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.store.FileSync;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.kv.CompactionStore;
@@ -24,6 +28,8 @@ import org.apache.rocketmq.store.kv.CompactionStore;
  */
 final class LogDirectories {
     private static final int DISCARDED_DEPTH = 3;
+    /** Both a message and an entry of the index have a size, which is never 0, within their first bytes. */
+    private static final int SIZE_WITHIN_BYTES = Long.BYTES + Integer.BYTES;
 
     private final CompactionStore home;
     private final Path root;
@@ -49,6 +55,34 @@ final class LogDirectories {
     /** Whether a crash has come between the two moves of a log. */
     boolean isHalfMoved(QueueId id) {
         return partsOf(home, id).stream().filter(Files::isDirectory).count() == 1;
+    }
+
+    /** Deletes the pair of files that a crash has left without a message. RocketMQ does not start if it has only one of them. */
+    void removeUnwrittenFiles(QueueId id) throws IOException {
+        List<Path> parts = partsOf(home, id);
+        Optional<String> last = parts.stream()
+                .flatMap(part -> Stream.ofNullable(part.toFile().list()).flatMap(Stream::of))
+                .filter(name -> name.matches("\\d+"))
+                .max(Comparator.naturalOrder());
+        List<Path> pair = last.stream()
+                .flatMap(name -> parts.stream().map(part -> part.resolve(name)))
+                .filter(Files::exists)
+                .toList();
+        for (Path file : pair) {
+            if (isWritten(file)) {
+                return;
+            }
+        }
+        for (Path file : pair) {
+            Files.delete(file);
+        }
+    }
+
+    private static boolean isWritten(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] start = in.readNBytes(SIZE_WITHIN_BYTES);
+            return !Arrays.equals(start, new byte[start.length]);
+        }
     }
 
     boolean isComplete(QueueId id) {

@@ -87,6 +87,7 @@ public final class CompatibilityTable {
                 "topicQueueMaxCqOffset",
                 "Ljava/util/concurrent/ConcurrentMap;",
                 Trait.QUEUE_ENDS_IN_CONCURRENT_MAP),
+        QUEUE_STORE(STORE, "consumeQueueStore", type("store/queue/ConsumeQueueStoreInterface")),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),
@@ -197,6 +198,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
+                    overrides(ROCKETMQ + "store/queue/ConsumeQueueStore", "destroy load recoverOffsetTable"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),

@@ -4,14 +4,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
-import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.ConsumeQueueStore;
 import org.apache.rocketmq.store.queue.RocksDBConsumeQueueStore;
@@ -34,6 +31,14 @@ public record QueueStorage(DefaultMessageStore store) {
 
     public boolean isRocksDb() {
         return store.getQueueStore() instanceof RocksDBConsumeQueueStore;
+    }
+
+    /** The files of each queue; none for queues in RocksDB. */
+    public List<MappedFileQueue> files() {
+        return store.getConsumeQueueTable().values().stream()
+                .flatMap(topic -> topic.values().stream())
+                .flatMap(queue -> StoreInternals.filesOf(queue).stream())
+                .toList();
     }
 
     /** Enters all queues into the store's table. A store in RocksDB enters a queue only when it is used. */
@@ -119,16 +124,9 @@ public record QueueStorage(DefaultMessageStore store) {
                 throw new IOException(e);
             }
         } else {
-            MappedFileQueue stored = StoreInternals.filesOf(queue).orElseThrow();
-            File directory = new File(stored.getStorePath());
-            List<MappedFile> files = List.copyOf(stored.getMappedFiles());
             ((ConsumeQueueStore) store.getQueueStore()).destroy(queue);
-            // RocketMQ leaves a file that is being read, and the next queue of this name would take over its entries.
-            for (MappedFile file : files) {
-                Files.deleteIfExists(Path.of(file.getFileName()));
-            }
-            UtilAll.deleteEmptyDirectory(directory);
-            UtilAll.deleteEmptyDirectory(directory.getParentFile());
+            String directory = StoreInternals.filesOf(queue).orElseThrow().getStorePath();
+            UtilAll.deleteEmptyDirectory(new File(directory).getParentFile());
         }
         store.getConsumeQueueTable().computeIfPresent(topic, (name, siblings) -> {
             siblings.remove(number);

@@ -1,15 +1,16 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import io.mqcontroller.agent.rocketmq.compat.DroppedFiles;
+import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import java.io.IOException;
-import java.util.Map;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
-import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -43,7 +44,7 @@ public final class StoreTruncation {
     }
 
     /** RocketMQ would append to it, wherever the master's log begins. */
-    private static void removeEmptyFile(DefaultMessageStore store) {
+    private static void removeEmptyFile(DefaultMessageStore store) throws IOException {
         MappedFileQueue files = store.getCommitLog().getMappedFileQueue();
         if (files.getLastMappedFile() == null) {
             return;
@@ -52,9 +53,11 @@ public final class StoreTruncation {
         // successor.
         DispatcherStop.awaitEnd(store);
         try {
+            DroppedFiles dropped = DroppedFiles.watch(List.of(files));
             while (files.getLastMappedFile() != null) {
                 files.deleteLastMappedFile();
             }
+            dropped.delete();
         } finally {
             DispatcherStop.startAgain(store);
         }
@@ -62,14 +65,8 @@ public final class StoreTruncation {
 
     /** Erases what was cut off queues. Nothing may get into them meanwhile. */
     static void eraseBehindQueues(DefaultMessageStore store) throws IOException {
-        for (Map<Integer, ConsumeQueueInterface> topic :
-                store.getConsumeQueueTable().values()) {
-            for (ConsumeQueueInterface queue : topic.values()) {
-                Optional<MappedFileQueue> files = StoreInternals.filesOf(queue);
-                if (files.isPresent()) {
-                    LogEraser.eraseBehindQueue(files.get());
-                }
-            }
+        for (MappedFileQueue files : new QueueStorage(store).files()) {
+            LogEraser.eraseBehindQueue(files);
         }
     }
 
@@ -81,7 +78,11 @@ public final class StoreTruncation {
             // After the cut RocketMQ reads messages from the confirm offset on. If that lies within one, as batches end
             // anywhere, it fails before it has started the new thread.
             store.setConfirmOffset(end);
+            List<MappedFileQueue> files = new ArrayList<>(new QueueStorage(store).files());
+            files.add(store.getCommitLog().getMappedFileQueue());
+            DroppedFiles dropped = DroppedFiles.watch(files);
             store.truncateDirtyFiles(end);
+            dropped.delete();
             eraseBehindQueues(store);
         } finally {
             store.setConfirmOffset(Math.min(confirmed, end));

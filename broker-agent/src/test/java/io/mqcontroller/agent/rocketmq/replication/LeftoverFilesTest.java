@@ -1,0 +1,117 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
+import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.logfile.MappedFile;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks that no file which RocketMQ leaves behind changes what a store delivers, or keeps it from starting. */
+@Tag("stores")
+class LeftoverFilesTest {
+    private static final QueueId QUEUE = new QueueId("t", 0);
+
+    private LifecycleGroup group;
+    private DefaultMessageStore store;
+
+    @BeforeEach
+    void begin(@TempDir Path folder) throws Exception {
+        group = new LifecycleGroup(folder, false, Set.of());
+        group.begin(group.newReplica(Storage.FILES));
+        store = group.master().store();
+    }
+
+    @AfterEach
+    void close() {
+        group.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "BATCH"})
+    void aQueueThatIsDeletedDuringAReadDoesNotReturn(Kind kind) throws Exception {
+        createAndSend(kind, 11, 10);
+        MappedFile read = queueFiles().getLastMappedFile();
+
+        assertTrue(read.hold());
+        group.delete(QUEUE.topic());
+        read.release();
+
+        createAndSend(kind, 2, 10);
+        group.restartAll(group.master());
+    }
+
+    @Test
+    void aTruncationDeletesFilesThatAreBeingRead() {
+        long end = store.getMaxPhyOffset();
+        createAndSend(Kind.SIMPLE, Storage.FILES.entriesPerFile() + 1, 10_000);
+        List<MappedFile> read = List.of(
+                queueFiles().getLastMappedFile(),
+                store.getCommitLog().getMappedFileQueue().getLastMappedFile());
+
+        read.forEach(file -> assertTrue(file.hold()));
+        StoreTruncation.cut(store, end);
+        read.forEach(MappedFile::release);
+
+        assertEquals(end, store.getMaxPhyOffset());
+        read.forEach(file -> assertFalse(file.getFile().exists(), file.getFileName()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "BATCH"})
+    void aStoreStartsWithAQueueFileThatNeverGotItsFirstEntry(Kind kind) throws Exception {
+        createAndSend(kind, Storage.FILES.entriesPerFile(), 10);
+        MappedFile full = queueFiles().getLastMappedFile();
+        addEmptyFile(full.getFile().toPath().getParent(), full.getFileSize());
+
+        restartAndSend();
+    }
+
+    @Test
+    void aStoreStartsWithACompactionFileThatNeverGotItsIndex() throws Exception {
+        createAndSend(Kind.COMPACTED, Storage.FILES.entriesPerFile(), 10);
+        addEmptyFile(group.master().folder().resolve("compaction/compactionLog/t/0"), StoreReplica.FILE_BYTES);
+
+        restartAndSend();
+    }
+
+    private static void addEmptyFile(Path directory, int fileBytes) throws Exception {
+        Files.write(directory.resolve(UtilAll.offset2FileName(fileBytes)), new byte[fileBytes]);
+    }
+
+    private void restartAndSend() throws Exception {
+        group.restartAll(group.master());
+        group.send(QUEUE, 10);
+        group.check();
+    }
+
+    private void createAndSend(Kind kind, int messages, int bytes) {
+        group.create(QUEUE.topic(), kind);
+        for (int i = 0; i < messages; i++) {
+            group.send(QUEUE, bytes);
+        }
+        group.check();
+    }
+
+    private MappedFileQueue queueFiles() {
+        return StoreInternals.filesOf(store.getConsumeQueue(QUEUE.topic(), QUEUE.number()))
+                .orElseThrow();
+    }
+}

@@ -91,6 +91,11 @@ public final class Broker implements AutoCloseable {
         keys.put(key, value);
     }
 
+    /** Replaces the options of its JVM, which suit short tests only, from its next start on. */
+    public void useJvmOptions(String options) {
+        jvmOptions = options;
+    }
+
     /** One more option of its JVM, from its next start on. */
     public void addJvmOption(String option) {
         jvmOptions += " " + option;

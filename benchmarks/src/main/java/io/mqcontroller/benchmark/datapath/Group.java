@@ -1,0 +1,191 @@
+package io.mqcontroller.benchmark.datapath;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.ControllerClient;
+import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Product;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+
+/** Runs the brokers of one side. */
+final class Group implements AutoCloseable {
+    static final int PATIENCE_SECONDS = 120;
+
+    /** The collector is that of RocketMQ's launcher. A compiler thread that exited would take its CPU time with it. */
+    private static final String JVM_OPTIONS =
+            "-Xms1g -Xmx1g -XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:G1ReservePercent=25"
+                    + " -XX:InitiatingHeapOccupancyPercent=30 -XX:+AlwaysPreTouch -XX:+PerfDisableSharedMem"
+                    + " -XX:-UseDynamicNumberOfCompilerThreads -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
+    private final Side side;
+    private final Options options;
+    private final TestCluster cluster;
+    private final List<Broker> replicas = new CopyOnWriteArrayList<>();
+    private Broker master;
+
+    Group(TestCluster servers, Row.Stage stage, Side side, Options options) {
+        this.side = side;
+        this.options = options;
+        String name = side + "-" + stage.name().toLowerCase(Locale.ROOT);
+        cluster = TestCluster.of(name)
+                .group(name)
+                .version(options.release)
+                .brokers(0)
+                .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH")
+                // RocketMQ's defaults, which the tests lower.
+                .brokerKey("transactionMetricFlushInterval", "10000")
+                .brokerKey("mappedFileSizeCommitLog", Integer.toString(1 << 30))
+                .beside(servers);
+    }
+
+    Side side() {
+        return side;
+    }
+
+    /** The master as of the last {@link #awaitInSync}. */
+    Broker master() {
+        return master;
+    }
+
+    List<Broker> slaves() {
+        return replicas.stream().filter(broker -> broker != master).toList();
+    }
+
+    /** Starts an empty replica, and does not wait for it. */
+    synchronized Broker add() {
+        Broker broker = cluster.add(options.configuration);
+        String name = cluster.groupName() + "-" + cluster.brokers().size();
+        broker.use(side == Side.UNMODIFIED ? BrokerKind.UNMODIFIED : BrokerKind.WITH_AGENT);
+        if (side == Side.BESIDE) {
+            broker.use(new Product(options.beside));
+        }
+        broker.useJvmOptions(JVM_OPTIONS);
+        options.jvmOptions.forEach(option -> broker.addJvmOption(option.replace("{name}", name)));
+        broker.start();
+        replicas.add(broker);
+        Report.progress(name + " starts at " + broker.address() + " with pid "
+                + broker.process().pid());
+        return broker;
+    }
+
+    /** Adds empty replicas or removes the newest slaves, and does not wait for the SyncStateSet. */
+    void resize(int count) {
+        while (replicas.size() < count) {
+            add();
+        }
+        while (replicas.size() > count) {
+            remove(slaves().get(slaves().size() - 1));
+        }
+    }
+
+    private void remove(Broker broker) {
+        replicas.remove(broker);
+        List<ProcessHandle> processes = broker.processes();
+        if (!options.jvmOptions.isEmpty()) {
+            broker.process().askToEnd();
+            broker.process().awaitsExit(3);
+        }
+        processes.forEach(ProcessHandle::destroyForcibly);
+        broker.process().awaitExit(PATIENCE_SECONDS);
+        Folders.delete(broker.store());
+    }
+
+    void promote(Broker slave) throws IOException {
+        try (ControllerClient controller = cluster.controllers().connectToLeader()) {
+            long id = slave.id().orElseThrow();
+            await(
+                    "the slave is elected",
+                    () -> view().isMaster(id)
+                            || controller
+                                                    .elect(Broker.CLUSTER, cluster.groupName(), id, true)
+                                                    .code()
+                                            == ResponseCode.SUCCESS
+                                    && view().isMaster(id));
+        }
+    }
+
+    void configure(String key, String value) throws IOException {
+        for (Broker broker : replicas) {
+            new BrokerAdmin(broker.address()).configure(key, value);
+        }
+    }
+
+    GroupView view() {
+        return cluster.awaitGroup("the controller knows the group", PATIENCE_SECONDS, view -> true);
+    }
+
+    GroupView awaitInSync() {
+        GroupView full = cluster.awaitGroup(
+                "exactly the running replicas are in the SyncStateSet",
+                PATIENCE_SECONDS,
+                view -> view.master().isPresent()
+                        && view.inSync()
+                                .equals(replicas.stream()
+                                        .map(broker -> broker.id().orElse(-1))
+                                        .collect(Collectors.toSet())));
+        Broker elected = cluster.broker(full.master().getAsLong());
+        if (elected != master) {
+            master = elected;
+            Report.progress(master.process().name() + " is master");
+        }
+        return full;
+    }
+
+    /** Waits until every replica has stored and dispatched all that the master has. */
+    void awaitReplicated() throws IOException {
+        long end = new BrokerAdmin(master.address()).progress().logEnd();
+        for (Broker broker : replicas) {
+            cluster.await(
+                    "the replica has caught up",
+                    PATIENCE_SECONDS,
+                    new BrokerAdmin(broker.address())::progress,
+                    progress -> progress.logEnd() >= end && progress.undispatchedBytes() <= 0);
+        }
+    }
+
+    /** Finishes the write-back and most of the compilations that would otherwise run during the next side's sample. */
+    void settle() throws IOException, InterruptedException {
+        CpuTime before = cpu();
+        if (new ProcessBuilder("sync", "-f", cluster.folder().toString())
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException("cannot sync the file system of " + cluster.folder());
+        }
+        for (int i = 0; i < 100; i++) {
+            Thread.sleep(50);
+            CpuTime now = cpu();
+            if (now.since(before).jitMicros() <= 10_000) {
+                return;
+            }
+            before = now;
+        }
+    }
+
+    /** The CPU time of all brokers and their companions. */
+    CpuTime cpu() throws IOException {
+        return CpuTime.of(
+                replicas.stream().flatMap(broker -> broker.processes().stream()).toList());
+    }
+
+    void await(String what, Callable<Boolean> condition) {
+        cluster.await(what, PATIENCE_SECONDS, condition);
+    }
+
+    @Override
+    public synchronized void close() {
+        slaves().forEach(this::remove);
+        replicas.forEach(this::remove);
+        cluster.close();
+    }
+}

@@ -1,0 +1,30 @@
+package io.mqcontroller.benchmark.datapath;
+
+/** Names the figures of a sample. */
+enum Metric {
+    CATCH_UP("MB/s replicated"),
+    CATCH_UP_CPU("CPU s/GB"),
+    THROUGHPUT("messages/s"),
+    P50("p50 ms"),
+    P99("p99 ms"),
+    END_TO_END_P50("end-to-end p50 ms"),
+    END_TO_END_P99("end-to-end p99 ms"),
+    CPU("CPU µs/message"),
+    IDLE_CPU("CPU ms/s"),
+    FAILED("failed sends"),
+    MASTER_CPU("master's CPU µs/message"),
+    CLIENT_CPU("client's CPU µs/message"),
+    JIT_SHARE("JIT % of CPU"),
+    CPU_WITHOUT_JIT("CPU µs/message without JIT");
+
+    private final String label;
+
+    Metric(String label) {
+        this.label = label;
+    }
+
+    @Override
+    public String toString() {
+        return label;
+    }
+}

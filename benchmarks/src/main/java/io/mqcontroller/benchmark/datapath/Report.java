@@ -1,0 +1,37 @@
+package io.mqcontroller.benchmark.datapath;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Prints each sample as it arrives, and keeps the tables of the rows and of the warm-up. */
+final class Report {
+    private static final long START_NANOS = System.nanoTime();
+
+    private final Comparison rows;
+    private final Comparison warmUp;
+
+    Report(List<Side> sides) {
+        rows = new Comparison(sides, EnumSet.range(Metric.CATCH_UP, Metric.FAILED));
+        warmUp = new Comparison(
+                sides, Set.of(Metric.THROUGHPUT, Metric.FAILED, Metric.JIT_SHARE, Metric.CPU_WITHOUT_JIT));
+    }
+
+    static void progress(String text) {
+        System.err.printf(Locale.ROOT, "%6.1f s  %s%n", (System.nanoTime() - START_NANOS) / 1e9, text);
+    }
+
+    void add(Row row, int round, Side side, Map<Metric, Double> figures) {
+        progress(rows.add(row.toString(), round, side, figures));
+    }
+
+    void addWarmUp(String interval, Side side, Map<Metric, Double> figures) {
+        progress(warmUp.add(interval, 1, side, figures));
+    }
+
+    String markdown() {
+        return warmUp.markdown() + "\n" + rows.markdown();
+    }
+}

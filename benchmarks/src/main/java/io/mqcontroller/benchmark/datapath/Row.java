@@ -1,0 +1,54 @@
+package io.mqcontroller.benchmark.datapath;
+
+import java.util.Locale;
+
+/**
+ * Lists the rows of the table, in the order in which they run. The third replica joins while the commit log is still short, and
+ * the many queues come last on their brokers, because they burden a broker for good.
+ */
+enum Row {
+    ALL_ACK(Stage.ASYNC_FLUSH, Workload.BASE),
+    ALL_ACK_1(Stage.ASYNC_FLUSH, Workload.BASE.oneInFlight()),
+    IDLE(Stage.ASYNC_FLUSH, Workload.BASE),
+    THREE_REPLICAS(Stage.ASYNC_FLUSH, Workload.BASE),
+    BODY_128(Stage.ASYNC_FLUSH, Workload.BASE.withBodyBytes(128)),
+    ASYNC(Stage.ASYNC_FLUSH, Workload.BASE),
+    ASYNC_1(Stage.ASYNC_FLUSH, Workload.BASE.oneInFlight()),
+    CONSUMER(Stage.ASYNC_FLUSH, Workload.BASE.withConsumer()),
+    CONSUMER_1(Stage.ASYNC_FLUSH, Workload.BASE.withConsumer().oneInFlight()),
+    BODY_64K(Stage.ASYNC_FLUSH, Workload.BASE.withBodyBytes(64 * 1024)),
+    MANY_QUEUES(Stage.ASYNC_FLUSH, Workload.BASE),
+    SYNC_FLUSH(Stage.SYNC_FLUSH, Workload.BASE),
+    SYNC_FLUSH_1(Stage.SYNC_FLUSH, Workload.BASE.oneInFlight()),
+    // A fixed rate leaves the same share of the machine to the replication of each side.
+    CATCH_UP(Stage.REPLACEMENT, Workload.BASE.withRate(1_000)),
+    PROMOTION(Stage.REPLACEMENT, Workload.BASE);
+
+    /** Names the rows that share their brokers. */
+    enum Stage {
+        ASYNC_FLUSH,
+        SYNC_FLUSH,
+        REPLACEMENT
+    }
+
+    final Stage stage;
+    final Workload workload;
+
+    Row(Stage stage, Workload workload) {
+        this.stage = stage;
+        this.workload = workload;
+    }
+
+    boolean allAck() {
+        return this != ASYNC && this != ASYNC_1;
+    }
+
+    int replicas() {
+        return this == THREE_REPLICAS ? 3 : 2;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

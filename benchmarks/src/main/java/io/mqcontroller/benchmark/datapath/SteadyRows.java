@@ -1,0 +1,117 @@
+package io.mqcontroller.benchmark.datapath;
+
+import io.mqcontroller.it.broker.Broker;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Warms up one group per side, and then measures rows on them in alternating samples. */
+final class SteadyRows {
+    private static final int WARM_UP_INTERVAL_SECONDS = 10;
+    private static final long PROBE_MS = 300;
+
+    private final List<Group> groups;
+    private final Sampler sampler;
+    private final Options options;
+    private final Report report;
+    private boolean allAck = true;
+
+    SteadyRows(List<Group> groups, Sampler sampler, Options options, Report report) {
+        this.groups = groups;
+        this.sampler = sampler;
+        this.options = options;
+        this.report = report;
+    }
+
+    void run(List<Row> rows) throws IOException, InterruptedException {
+        groups.forEach(group -> group.resize(2));
+        for (Group group : groups) {
+            sampler.prepare(group, Workload.BASE);
+            group.settle();
+        }
+        for (Group group : groups) {
+            warmUp(group, rows.get(0).stage == Row.Stage.SYNC_FLUSH ? Row.SYNC_FLUSH : Row.ALL_ACK);
+        }
+        for (Row row : rows) {
+            if (row == Row.IDLE) {
+                measureIdle();
+            } else {
+                measure(row);
+            }
+        }
+    }
+
+    /** Does not alternate, because the compilers would catch up in the pauses. */
+    private void warmUp(Group group, Row row) throws IOException, InterruptedException {
+        for (int from = 0; from < options.warmUpSeconds; from += WARM_UP_INTERVAL_SECONDS) {
+            int to = Math.min(options.warmUpSeconds, from + WARM_UP_INTERVAL_SECONDS);
+            String interval = row + " warm-up, " + from + " to " + to + " s";
+            sampler.sample(group, row.workload, to - from)
+                    .ifPresent(figures -> report.addWarmUp(interval, group.side(), figures));
+        }
+        group.settle();
+    }
+
+    private void measure(Row row) throws IOException, InterruptedException {
+        Workload workload = row == Row.MANY_QUEUES ? row.workload.withQueues(options.queues) : row.workload;
+        groups.forEach(group -> group.resize(row.replicas()));
+        groups.forEach(Group::awaitInSync);
+        for (Group group : groups) {
+            if (row.allAck() != allAck) {
+                switchAllAck(group, row.allAck());
+            }
+            if (row == Row.MANY_QUEUES) {
+                // Applies to new queues only. Read-ahead in so many files of the default size would fill the memory.
+                group.configure("mappedFileSizeConsumeQueue", "20480");
+                sampler.prepare(group, workload);
+                sampler.fill(group, workload, workload.queues());
+            }
+            group.awaitReplicated();
+            // Each row takes branches that the JIT has not seen, and the first consumer runs entirely cold code.
+            sampler.settledSample(group, workload, options.seconds * (row == Row.CONSUMER ? 4 : 1));
+        }
+        allAck = row.allAck();
+        for (int round = 1; round <= options.rounds; round++) {
+            for (Group group : Side.inTurn(groups, round)) {
+                report.add(row, round, group.side(), sampler.settledSample(group, workload, options.seconds));
+            }
+        }
+    }
+
+    /** Proves that the running master follows the new rule: only without all-ack does it acknowledge while its slave is frozen. */
+    private void switchAllAck(Group group, boolean enabled) throws IOException {
+        group.configure("allAckInSyncStateSet", Boolean.toString(enabled));
+        group.await("allAckInSyncStateSet=" + enabled + " is in force", () -> {
+            group.awaitInSync();
+            Broker slave = group.slaves().get(0);
+            slave.process().freeze();
+            try (Producer producer = sampler.producer(group, Workload.BASE)) {
+                return producer.probe(PROBE_MS) != enabled;
+            } finally {
+                slave.process().thaw();
+            }
+        });
+    }
+
+    /** Idle groups do not compete for the CPU, so all sides share one sample of twice the length. */
+    private void measureIdle() throws IOException, InterruptedException {
+        groups.forEach(Group::awaitInSync);
+        for (int round = 1; round <= options.rounds; round++) {
+            Map<Side, CpuTime> before = new EnumMap<>(Side.class);
+            long startNanos = System.nanoTime();
+            for (Group group : groups) {
+                before.put(group.side(), group.cpu());
+            }
+            Thread.sleep(Math.round(options.seconds * 2_000));
+            double elapsedMs = (System.nanoTime() - startNanos) / 1e6;
+            for (Group group : groups) {
+                CpuTime used = group.cpu().since(before.get(group.side()));
+                Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+                figures.put(Metric.IDLE_CPU, used.totalMicros() / elapsedMs);
+                figures.put(Metric.JIT_SHARE, 100.0 * used.jitMicros() / used.totalMicros());
+                report.add(Row.IDLE, round, group.side(), figures);
+            }
+        }
+    }
+}

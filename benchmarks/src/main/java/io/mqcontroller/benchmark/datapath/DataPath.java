@@ -48,7 +48,7 @@ public final class DataPath implements Callable<Integer> {
         boolean complete = true;
         try (Client sends = new Client(options.header);
                 Client pulls = new Client(options.header)) {
-            ClientWarmUp.run(sends, Math.max(1, options.warmUpSeconds / 5));
+            ClientWarmUp.run(sends, Math.max(1, options.warmUpSeconds / 3));
             for (Row.Stage stage : Row.Stage.values()) {
                 if (!exiting && !options.rowsOf(stage).isEmpty()) {
                     complete &= run(stage, servers, new Sampler(sends, pulls), report);

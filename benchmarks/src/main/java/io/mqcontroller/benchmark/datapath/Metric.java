@@ -12,6 +12,7 @@ enum Metric {
     CPU("CPU µs/message"),
     IDLE_CPU("CPU ms/s"),
     FAILED("failed sends"),
+    DRAIN("ms until dispatched everywhere"),
     MASTER_CPU("master's CPU µs/message"),
     CLIENT_CPU("client's CPU µs/message"),
     JIT_SHARE("JIT % of CPU"),

@@ -28,7 +28,7 @@ final class Options {
             names = "--warm-up",
             paramLabel = "SECONDS",
             description = "Load on each new group before its samples: ${DEFAULT-VALUE}.")
-    int warmUpSeconds = 40;
+    int warmUpSeconds = 30;
 
     @Option(
             names = "--promotion-seconds",

@@ -88,7 +88,9 @@ record Sampler(Client sends, Client pulls) {
                 figures.putAll(consumer.figures());
             }
             // Work that a broker has put off belongs to these messages too.
+            long drainNanos = System.nanoTime();
             group.awaitReplicated();
+            figures.put(Metric.DRAIN, (System.nanoTime() - drainNanos) / 1e6);
             CpuTime used = group.cpu().since(groupBefore);
             figures.put(Metric.CPU, used.totalMicros() / messages);
             figures.put(

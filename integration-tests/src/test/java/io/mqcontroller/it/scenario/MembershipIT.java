@@ -89,7 +89,8 @@ class MembershipIT {
             assertEquals(503, first.httpStatus("/readyz"));
             assertEquals(200, first.httpStatus("/livez"));
 
-            // Both run on, and disturb nobody.
+            // Both run on, and disturb nobody. The election that the removals caused is over once writes commit.
+            load.awaitMore(20);
             long term = members().getTerm();
             load.awaitMore(100);
             assertEquals(term, members().getTerm());

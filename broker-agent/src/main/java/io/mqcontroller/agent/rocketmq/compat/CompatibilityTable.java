@@ -182,7 +182,8 @@ public final class CompatibilityTable {
                             ROCKETMQ + HA_SERVICE,
                             "init shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
                             "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
-                            "addConnection removeConnection getConnectionList"),
+                            "addConnection removeConnection getConnectionList notifyTransferSome"),
+ overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "createConnection getServiceName"),
@@ -343,6 +344,7 @@ public final class CompatibilityTable {
                     "RMQ_SYS_TRANS_HALF_TOPIC",
                     "RMQ_SYS_TRANS_OP_HALF_TOPIC"),
             mentions(TIMER, "the topic", "rmq_sys_wheel_timer"),
+            constant(NAMES, "ALL_ACK_IN_SYNC_STATE_SET", MixAll.ALL_ACK_IN_SYNC_STATE_SET),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import java.util.HashMap;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
@@ -52,6 +53,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private final PendingConnections pending = new PendingConnections(this::serve);
     private volatile ReplicationAdmission admission = ReplicationAdmission.open();
     private volatile SlaveAuthentication authentication = admission.asSlave();
+    private final PendingWrites writes = new PendingWrites(
+            this::replicaOffsets, () -> getDefaultMessageStore().getMessageStoreConfig().getSlaveTimeout());
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
 
@@ -75,6 +78,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public void init(DefaultMessageStore store) throws IOException {
         StoreInternals.replaceConnections(this);
         super.init(store);
+        groupTransferService = writes;
         acceptSocketService = new Acceptor(store.getMessageStoreConfig());
         // The load has cut what pointed behind the log, and nothing runs yet.
         StoreTruncation.eraseBehindQueues(store);
@@ -257,6 +261,23 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public synchronized void setSyncStateSet(Set<Long> confirmed) {
         members = Set.copyOf(confirmed);
         super.setSyncStateSet(confirmed);
+        writes.wakeup();
+    }
+
+    /** RocketMQ calls this for each confirmation of a slave, after it has moved the confirm offset. */
+    @Override
+    public void notifyTransferSome(long offset) {
+        super.notifyTransferSome(offset);
+        writes.complete();
+    }
+
+    /** Counts only the newest connection of each slave: a broken one may still stand beside it. */
+    private ReplicaOffsets replicaOffsets() {
+        Map<Long, Long> confirmed = new HashMap<>();
+        for (HAConnection connection : connectionList) {
+            confirmed.put(((AutoSwitchHAConnection) connection).getSlaveId(), connection.getSlaveAckOffset());
+        }
+        return new ReplicaOffsets(members, confirmed);
     }
 
     /**
@@ -276,11 +297,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         super.setSyncStateSet(members);
     }
 
-    /**
-     * The newest connection of each slave. RocketMQ counts each as a replica that has confirmed a message, and a broken
-     * connection may still stand beside the one that replaced it: a message would be acknowledged though another slave
-     * lacks it.
-     */
+    /** The newest connection of each slave. */
     @Override
     public List<HAConnection> getConnectionList() {
         Map<Long, HAConnection> newest = new LinkedHashMap<>();

@@ -6,9 +6,11 @@ import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
 import org.apache.rocketmq.remoting.common.TlsMode;
@@ -100,6 +102,14 @@ final class AgentBrokerController extends BrokerController {
     @Override
     public void setRequestPipeline(RequestPipeline stock) {
         super.setRequestPipeline(admission.pipeline(stock));
+    }
+
+    /** Builds the response to a send on the thread that completes the write, unless a plug-in's hook could block that thread. */
+    @Override
+    public ExecutorService getPutMessageFutureExecutor() {
+        return getSendMessageHookList().isEmpty()
+                ? ImmediateEventExecutor.INSTANCE
+                : super.getPutMessageFutureExecutor();
     }
 
     /** The name server may still name the old master; a slave follows the one that the controllers name, if they do. */

@@ -40,7 +40,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     /** Writes need the permit, and consumers a broker that is not stale. */
     void guardClientRequests(WritesInProgress writes, ClientForwarding held, Staleness staleness) {
-        AnswerGate gate = new AnswerGate(writes);
+        AnswerGate gate = gateOf(writes);
         PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, held);
         sends.registerSendMessageHook(broker.getSendMessageHookList());
         sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
@@ -94,13 +94,17 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                 .guard(new PermittedProcessor(
                         new ResendProcessor(new ResendReceiver(broker)),
                         writes,
-                        new AnswerGate(writes),
+                        gateOf(writes),
                         (ctx, request) -> false));
         ExecutorService thread = reader("mqagent-resend");
         for (RemotingServer port : ports()) {
             port.registerProcessor(AgentRequest.RESEND_CHECK.code(), resends, thread);
             port.registerProcessor(AgentRequest.RESEND_STORE.code(), resends, thread);
         }
+    }
+
+    private AnswerGate gateOf(WritesInProgress writes) {
+        return new AnswerGate(writes, broker.getMessageStoreConfig()::isAllAckInSyncStateSet);
     }
 
     private List<RemotingServer> ports() {

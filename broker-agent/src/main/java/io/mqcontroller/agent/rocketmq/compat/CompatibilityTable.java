@@ -170,7 +170,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + BROKER,
                             "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
-                            "setRequestPipeline",
+                            "setRequestPipeline getPutMessageFutureExecutor",
                             "registerProcessor getBrokerAddr handleRegisterBrokerResult start startServiceWithoutCondition",
                             "shutdown shutdownBasicService"),
                     overrides(
@@ -209,7 +209,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
-                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write"),
+                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush close"),
                     overrides(
                             "io/netty/handler/ssl/SslContext",
                             "isClient cipherSuites applicationProtocolNegotiator newEngine sessionContext"))

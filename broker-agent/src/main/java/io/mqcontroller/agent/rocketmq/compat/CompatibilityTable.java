@@ -70,6 +70,8 @@ public final class CompatibilityTable {
         INDEX(STORE, "indexService", type("store/index/IndexService")),
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
+        DISPATCH(STORE + "$ReputMessageService", "doReput", "()V"),
+        THREAD_STOPPED("common/ServiceThread", "stopped", "Z"),
         THREAD("common/ServiceThread", "thread", "Ljava/lang/Thread;"),
         THREAD_STARTED("common/ServiceThread", "started", "Ljava/util/concurrent/atomic/AtomicBoolean;"),
         QUEUE_DATABASE(
@@ -180,7 +182,7 @@ public final class CompatibilityTable {
                             "getAvailableControllerAddresses"),
                     overrides(
                             ROCKETMQ + HA_SERVICE,
-                            "init shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
+                            "init start shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
                             "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
                             "addConnection removeConnection getConnectionList notifyTransferSome"),
  overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),

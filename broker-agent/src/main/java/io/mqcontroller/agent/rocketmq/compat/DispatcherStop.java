@@ -17,8 +17,7 @@ public final class DispatcherStop {
 
     /** Leaves the store with the belief that all of its log is in the queues. Nothing may be confirmed meanwhile. */
     public static void atOnce(DefaultMessageStore store) {
-        ServiceThread dispatcher = StoreInternals.dispatcher(store);
-        dispatcher.makeStop();
+        ServiceThread dispatcher = askToStop(store);
         // Until it has ended: it may be at work, and overwrite what it was told.
         for (int i = 0; i < MAX_LOOKS && isAlive(dispatcher); i++) {
             StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
@@ -32,8 +31,7 @@ public final class DispatcherStop {
         if (store.getMaxPhyOffset() <= store.getConfirmOffset()) {
             return;
         }
-        ServiceThread dispatcher = StoreInternals.dispatcher(store);
-        dispatcher.makeStop();
+        ServiceThread dispatcher = askToStop(store);
         for (int i = 0; i < MAX_LOOKS && isAlive(dispatcher) && store.dispatchBehindBytes() > 0; i++) {
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -44,8 +42,7 @@ public final class DispatcherStop {
 
     /** Ends the thread and keeps its position. The caller must make it leave a log that keeps growing. */
     public static void awaitEnd(DefaultMessageStore store) {
-        ServiceThread dispatcher = StoreInternals.dispatcher(store);
-        dispatcher.makeStop();
+        ServiceThread dispatcher = askToStop(store);
         // Without a limit: no queue may be changed beside a thread that hangs on the disk.
         while (isAlive(dispatcher)) {
             LockSupport.parkNanos(LOOK_NANOS);
@@ -54,9 +51,14 @@ public final class DispatcherStop {
 
     /** Undoes {@link #awaitEnd}. */
     public static void startAgain(DefaultMessageStore store) {
+        DispatcherLoop.takeOver(store);
+    }
+
+    private static ServiceThread askToStop(DefaultMessageStore store) {
         ServiceThread dispatcher = StoreInternals.dispatcher(store);
-        StoreInternals.markNotStarted(dispatcher);
-        dispatcher.start();
+        dispatcher.makeStop();
+        LockSupport.unpark(StoreInternals.threadOf(dispatcher));
+        return dispatcher;
     }
 
     private static boolean isAlive(ServiceThread dispatcher) {

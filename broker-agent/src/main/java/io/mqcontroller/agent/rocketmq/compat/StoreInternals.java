@@ -141,9 +141,12 @@ public final class StoreInternals {
         return (Thread) get(Hidden.THREAD, service);
     }
 
-    /** Lets a service whose thread has ended be started again. */
-    static void markNotStarted(ServiceThread service) {
-        ((AtomicBoolean) get(Hidden.THREAD_STARTED, service)).set(false);
+    /** Lets a service whose thread has ended continue on this new one. */
+    static void runOn(ServiceThread service, Thread thread) {
+        ((AtomicBoolean) get(Hidden.THREAD_STARTED, service)).set(true);
+        set(Hidden.THREAD_STOPPED, service, false);
+        set(Hidden.THREAD, service, thread);
+        thread.start();
     }
 
     static ConsumeQueueRocksDBStorage databaseOf(RocksDBConsumeQueueStore queues) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
+import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
@@ -113,6 +114,9 @@ class AgentHaClient extends WakeableHaClient {
 
     /** Lets a frame go to the master, now or later; false ends the connection. */
     private boolean pass(Confirmation frame) throws IOException {
+        if (store.getReputFromOffset() < store.getMaxPhyOffset()) {
+            DispatcherLoop.announceAppend(store);
+        }
         return copied.map(this::mayConfirm).orElse(true)
                 && (synced.isPresent() ? synced.get().offer(frame) : frame.send());
     }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import java.util.HashMap;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
@@ -86,6 +87,13 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         epochs.initCacheFromFile();
         StoreInternals.replaceEpochFile(this, epochs);
         preparation = new SlaveLogPreparation(store, epochs, replicaLogs);
+    }
+
+    /** The store calls this after it has started its dispatcher. */
+    @Override
+    public void start() throws Exception {
+        DispatcherLoop.takeOver(getDefaultMessageStore());
+        super.start();
     }
 
     /** Sets whom the replication port serves, and how this broker authenticates as a slave. To be called before it has a role. */

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.DeletedQueueEnds;
+import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.FileQueueStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueWriteAhead;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -17,6 +18,7 @@ public final class StoreSetup {
     public static void apply(DefaultMessageStore store, ConfirmedHaService replication, QueueHost host) {
         StoreInternals.replaceReplication(store, replication);
         FileQueueStore.addTo(store);
+        DispatcherLoop.addTo(store);
         QueueWriteAhead.addTo(store);
         DeletedQueueEnds.addTo(store);
         CompactedTopics.addTo(store, host);

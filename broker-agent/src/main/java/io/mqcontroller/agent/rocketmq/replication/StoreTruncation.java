@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import io.mqcontroller.agent.rocketmq.compat.DroppedFiles;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
@@ -83,10 +84,12 @@ public final class StoreTruncation {
             DroppedFiles dropped = DroppedFiles.watch(files);
             store.truncateDirtyFiles(end);
             dropped.delete();
+            DispatcherLoop.takeOver(store);
             eraseBehindQueues(store);
         } finally {
             store.setConfirmOffset(Math.min(confirmed, end));
             StoreInternals.dispatchFrom(store, Math.min(reached, end));
+            DispatcherLoop.announceAppend(store);
         }
     }
 }

@@ -45,6 +45,7 @@ public final class CompatibilityTable {
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
     private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
     private static final String HA_CONNECTION = "store/ha/autoswitch/AutoSwitchHAConnection";
+    private static final String HA_SENDER = HA_CONNECTION + "$AbstractWriteSocketService";
     private static final String STORE_CONFIG = "store/config/MessageStoreConfig";
     private static final String COMPACTION_LOGS = "store/kv/CompactionStore";
     private static final String COMPACTION_LOG = "store/kv/CompactionLog";
@@ -99,6 +100,10 @@ public final class CompatibilityTable {
         FROM_LAST_FILE(HA_CONNECTION, "isSyncFromLastFile", "Z"),
         LEARNER(HA_CONNECTION, "isAsyncLearner", "Z"),
         HAS_HANDSHAKE(HA_CONNECTION, "isSlaveSendHandshake", "Z"),
+        SENDER(HA_CONNECTION, "writeSocketService", type(HA_SENDER)),
+        SENDER_HEADER(HA_SENDER, "byteBufferHeader", "Ljava/nio/ByteBuffer;"),
+        SENDER_WRITER(HA_SENDER, "haWriter", type("store/ha/io/HAWriter")),
+        WRITE_HOOKS("store/ha/io/HAWriter", "writeHookList", "Ljava/util/List;"),
         READ_BUFFER(HA_CLIENT, "byteBufferRead", "Ljava/nio/ByteBuffer;"),
         READER(HA_CLIENT, "haReader", type("store/ha/io/AbstractHAReader")),
         WRITER(HA_CLIENT, "haWriter", type("store/ha/io/HAWriter")),
@@ -185,7 +190,7 @@ public final class CompatibilityTable {
                             "init start shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
                             "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
                             "addConnection removeConnection getConnectionList notifyTransferSome"),
- overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
+                    overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "createConnection getServiceName"),

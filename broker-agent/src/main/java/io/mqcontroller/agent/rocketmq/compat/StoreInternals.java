@@ -8,10 +8,12 @@ import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import io.netty.handler.ssl.SslContext;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
@@ -33,6 +35,7 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.apache.rocketmq.store.ha.io.AbstractHAReader;
+import org.apache.rocketmq.store.ha.io.HAWriteHook;
 import org.apache.rocketmq.store.ha.io.HAWriter;
 import org.apache.rocketmq.store.index.IndexService;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
@@ -80,6 +83,15 @@ public final class StoreInternals {
         set(Hidden.FROM_LAST_FILE, connection, syncFromLastFile);
         set(Hidden.LEARNER, connection, learner);
         set(Hidden.HAS_HANDSHAKE, connection, true);
+    }
+
+    /** Replaces what a connection that is not started yet writes with. The factory gets the buffer of headers and the old hooks. */
+    @SuppressWarnings("unchecked") // The generic type of the field.
+    public static void replaceWriter(
+            HAConnection connection, BiFunction<ByteBuffer, List<HAWriteHook>, HAWriter> factory) {
+        Object sender = get(Hidden.SENDER, connection);
+        List<HAWriteHook> hooks = (List<HAWriteHook>) get(Hidden.WRITE_HOOKS, get(Hidden.SENDER_WRITER, sender));
+        set(Hidden.SENDER_WRITER, sender, factory.apply((ByteBuffer) get(Hidden.SENDER_HEADER, sender), hooks));
     }
 
     /** Has the client tell the master where its log ends before it waits for what the master sends. */

@@ -47,6 +47,8 @@ public record BrokerSettings(
     private static final int DEFAULT_PORT = 10_911;
     /** RocketMQ's is 5 s, and so long a slave that has nothing to copy stays out of the SyncStateSet after a switch. */
     private static final int HA_HEARTBEAT_MS = 1_000;
+    /** RocketMQ's is 32 KiB. A slave reads up to 4 MiB, but allocates an array for each batch, which must stay small for G1. */
+    private static final int HA_BATCH_BYTES = 256 << 10;
 
     /** Keys of RocketMQ whose values hold a password or a secret. */
     private static final Set<String> SECRET_KEYS =
@@ -72,6 +74,7 @@ public record BrokerSettings(
         server.setListenPort(DEFAULT_PORT);
         store.setHaListenPort(0);
         store.setHaSendHeartbeatInterval(HA_HEARTBEAT_MS);
+        store.setHaTransferBatchSize(HA_BATCH_BYTES);
         List<String> notices = new ArrayList<>(conf.notices());
         notices.addAll(TypedValues.settle(properties, parts));
         List<String> warnings = DurabilityWarnings.of(properties, keys(parts), parts);

@@ -1,11 +1,10 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
-import java.util.HashMap;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.admission.SlaveHandshake;
+import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
@@ -19,6 +18,7 @@ import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SocketChannel;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +55,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private volatile ReplicationAdmission admission = ReplicationAdmission.open();
     private volatile SlaveAuthentication authentication = admission.asSlave();
     private final PendingWrites writes = new PendingWrites(
-            this::replicaOffsets, () -> getDefaultMessageStore().getMessageStoreConfig().getSlaveTimeout());
+            this::replicaOffsets,
+            () -> getDefaultMessageStore().getMessageStoreConfig().getSlaveTimeout());
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
 
@@ -117,7 +118,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         protected HAConnection createConnection(SocketChannel channel) throws IOException {
             return admission.isEnforced()
                     ? new UnadmittedConnection(channel, () -> pending.add(channel, admission))
-                    : new AutoSwitchHAConnection(ConfirmedHaService.this, channel, epochs);
+                    : FrameJoiner.addTo(new AutoSwitchHAConnection(ConfirmedHaService.this, channel, epochs));
         }
     }
 
@@ -129,7 +130,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
-        AdmittedConnection connection = new AdmittedConnection(this, channel, epochs, handshake);
+        HAConnection connection = FrameJoiner.addTo(new AdmittedConnection(this, channel, epochs, handshake));
         // RocketMQ holds this lock while it ends all connections, which must not miss one that is starting.
         synchronized (connectionList) {
             super.addConnection(connection);

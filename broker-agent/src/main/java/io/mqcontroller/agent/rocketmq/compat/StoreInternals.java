@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
@@ -99,10 +99,10 @@ public final class StoreInternals {
         set(Hidden.LAST_WRITE, client, 0L);
     }
 
-    /** Shows what the client has read from its master, before it acts on it. Needed again after each {@code init}. */
-    public static void afterEachRead(AutoSwitchHAClient client, Consumer<ByteBuffer> inspect) {
+    /** Shows what the client has read, and how much is new, before it acts on it. Needed again after each {@code init}. */
+    public static void afterEachRead(AutoSwitchHAClient client, ObjIntConsumer<ByteBuffer> inspect) {
         ByteBuffer read = (ByteBuffer) get(Hidden.READ_BUFFER, client);
-        ((AbstractHAReader) get(Hidden.READER, client)).registerHook(bytes -> inspect.accept(read));
+        ((AbstractHAReader) get(Hidden.READER, client)).registerHook(bytes -> inspect.accept(read, bytes));
     }
 
     /** Wraps what the client writes to its master with. Needed again after each {@code init}. */

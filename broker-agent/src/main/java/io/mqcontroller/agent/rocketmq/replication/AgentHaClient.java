@@ -88,8 +88,8 @@ class AgentHaClient extends WakeableHaClient {
     @Override
     public void init() throws IOException {
         super.init();
-        StoreInternals.afterEachRead(this, read -> {
-            synced.ifPresent(SyncedConfirmations::release);
+        StoreInternals.afterEachRead(this, (read, bytes) -> {
+            synced.ifPresent(confirmations -> confirmations.afterRead(bytes));
             if (reserve.isReached()) {
                 throw new IllegalStateException("the disk is almost full; replication resumes when space is available");
             }

@@ -6,9 +6,12 @@ import java.util.function.LongSupplier;
 
 /**
  * Holds back what a slave confirms over one connection until that is on its disk. RocketMQ confirms each batch at once, even with
- * {@code SYNC_FLUSH}. A sync for each would not keep up, so one serves all that were read together.
+ * {@code SYNC_FLUSH}. A sync for each would not keep up, so one serves all that have arrived.
  */
 final class SyncedConfirmations {
+    /** A socket that never runs empty must not hold back confirmations. */
+    static final int MAX_UNSYNCED_BYTES = 4 << 20;
+
     /** Tells the master where the log ends; false: the connection is broken. */
     @FunctionalInterface
     public interface Confirmation {
@@ -34,7 +37,7 @@ final class SyncedConfirmations {
         this.disk = disk;
     }
 
-    /** Sends it now, or at the next {@link #release}; false: the connection is broken. */
+    /** Sends it now, or at a later {@link #afterRead}; false: the connection is broken. */
     boolean offer(Confirmation confirmation) throws IOException {
         if (!copying) {
             // The master sends nothing before the first one, so no read would release it.
@@ -49,12 +52,12 @@ final class SyncedConfirmations {
     }
 
     /**
-     * To be called when all that was read is in the log.
+     * Syncs and confirms, unless this read has brought more. All earlier reads must be in the log.
      *
      * @throws UncheckedIOException if disk or connection fail
      */
-    void release() {
-        if (held == null) {
+    void afterRead(int bytes) {
+        if (held == null || (bytes > 0 && logEnd.getAsLong() - syncedUntil < MAX_UNSYNCED_BYTES)) {
             return;
         }
         Confirmation confirmation = held;

@@ -23,15 +23,16 @@ class SyncedConfirmationsTest {
     }
 
     @Test
-    void oneSyncServesAllBatchesOfARead() throws IOException {
+    void oneSyncServesAllThatHasArrived() throws IOException {
         copy(0);
         happened.clear();
         copy(10);
+        confirmations.afterRead(20);
         copy(20);
         assertEquals(List.of(), happened);
 
-        confirmations.release();
-        confirmations.release();
+        confirmations.afterRead(0);
+        confirmations.afterRead(0);
 
         assertEquals(List.of("synced 100 to 130", "confirmed 130"), happened);
     }
@@ -43,10 +44,21 @@ class SyncedConfirmationsTest {
         diskWorks = false;
         copy(10);
 
-        assertThrows(UncheckedIOException.class, confirmations::release);
+        assertThrows(UncheckedIOException.class, () -> confirmations.afterRead(0));
         copy(0);
 
         assertEquals(List.of(), happened);
+    }
+
+    @Test
+    void anEndlessStreamIsConfirmedInParts() throws IOException {
+        copy(0);
+        happened.clear();
+        copy(SyncedConfirmations.MAX_UNSYNCED_BYTES);
+
+        confirmations.afterRead(1);
+
+        assertEquals(List.of("synced 100 to " + end, "confirmed " + end), happened);
     }
 
     private void copy(int bytes) throws IOException {

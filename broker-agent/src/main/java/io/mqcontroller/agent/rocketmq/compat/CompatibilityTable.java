@@ -322,7 +322,13 @@ public final class CompatibilityTable {
                     "the runtime value",
                     "brokerActive",
                     "dispatchBehindBytes"),
-            mentions(STORE_CONFIG, "the key", "mappedFileSizeCommitLog"),
+            mentions(STORE_CONFIG, "the key", "mappedFileSizeCommitLog", "haTransferBatchSize"),
+            mentions(
+                            "remoting/netty/NettyServerConfig",
+                            "the key",
+                            "serverNettyWorkerGroupEnable",
+                            "serverSelectorThreads")
+                    .onlyWith(Trait.OPTIONAL_CODEC_THREADS),
             mentions(STORE, "the runtime value", "commitLogMinOffset", "commitLogMaxOffset"),
             mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),

@@ -23,6 +23,8 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         QUEUE_GROWS_BY_FAILED_ENTRY(Span.BEFORE, 5, 4, 0),
         /** The thread that saves the metrics of transactions polls the wall clock. */
         BUSY_TRANSACTION_METRICS(Span.BEFORE, 5, 5, 1),
+        /** With {@code serverNettyWorkerGroupEnable=false}, the handlers of TLS and PROXY headers leave the codec threads too. */
+        OPTIONAL_CODEC_THREADS(Span.FROM, 5, 5, 0),
         DELETES_TOPIC_LISTS(Span.FROM, 5, 5, 1),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),

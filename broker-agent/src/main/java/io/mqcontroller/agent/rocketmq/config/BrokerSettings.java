@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.config;
 
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.VirtualIpSetup;
 import io.mqcontroller.agent.spi.Durability;
@@ -22,8 +24,10 @@ import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.annotation.ImportantField;
+import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.FlushDiskType;
@@ -47,8 +51,6 @@ public record BrokerSettings(
     private static final int DEFAULT_PORT = 10_911;
     /** RocketMQ's is 5 s, and so long a slave that has nothing to copy stays out of the SyncStateSet after a switch. */
     private static final int HA_HEARTBEAT_MS = 1_000;
-    /** RocketMQ's is 32 KiB. A slave reads up to 4 MiB, but allocates an array for each batch, which must stay small for G1. */
-    private static final int HA_BATCH_BYTES = 256 << 10;
 
     /** Keys of RocketMQ whose values hold a password or a secret. */
     private static final Set<String> SECRET_KEYS =
@@ -74,7 +76,6 @@ public record BrokerSettings(
         server.setListenPort(DEFAULT_PORT);
         store.setHaListenPort(0);
         store.setHaSendHeartbeatInterval(HA_HEARTBEAT_MS);
-        store.setHaTransferBatchSize(HA_BATCH_BYTES);
         List<String> notices = new ArrayList<>(conf.notices());
         notices.addAll(TypedValues.settle(properties, parts));
         List<String> warnings = DurabilityWarnings.of(properties, keys(parts), parts);
@@ -82,6 +83,8 @@ public record BrokerSettings(
         for (Object part : parts) {
             MixAll.properties2Object(properties, part);
         }
+        Properties defaults = DataPathDefaults.beside(properties, RocketMqRelease.running(), usesTls(client));
+        parts.forEach(part -> MixAll.properties2Object(defaults, part));
         BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
         store.overruled().ifPresent(notices::add);
         notices.addAll(CredentialsCheck.warnings(properties));
@@ -91,6 +94,11 @@ public record BrokerSettings(
         settings.check();
         settings.complete();
         return settings;
+    }
+
+    private static boolean usesTls(NettyClientConfig client) {
+        TlsMode mode = TlsSystemConfig.tlsMode;
+        return mode == TlsMode.ENFORCING || (mode == TlsMode.PERMISSIVE && !TlsOnDemand.isEnough(client));
     }
 
     /** The keys that have a meaning: RocketMQ looks for a value for each setter. */

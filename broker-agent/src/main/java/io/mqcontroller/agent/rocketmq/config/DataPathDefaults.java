@@ -1,0 +1,33 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** Chooses faster defaults for some of RocketMQ's keys. */
+final class DataPathDefaults {
+    /** A slave reads up to 4 MiB, but allocates an array for each batch, which must stay a small object for G1. */
+    private static final int HA_BATCH_BYTES = 256 << 10;
+
+    /** As many as the codec threads whose work they take over. */
+    private static final int SOCKET_THREADS = 8;
+
+    private DataPathDefaults() {}
+
+    /** The defaults that apply beside these keys of the file. TLS keeps the codec threads, because its handshakes are slow. */
+    static Properties beside(Properties file, RocketMqRelease release, boolean tls) {
+        Properties defaults = new Properties();
+        if (!file.containsKey("haTransferBatchSize")) {
+            defaults.setProperty("haTransferBatchSize", Integer.toString(HA_BATCH_BYTES));
+        }
+        boolean threadsChosen = Stream.of(
+                        "serverNettyWorkerGroupEnable", "serverWorkerThreads", "serverSelectorThreads")
+                .anyMatch(file::containsKey);
+        if (release.has(Trait.OPTIONAL_CODEC_THREADS) && !tls && !threadsChosen) {
+            defaults.setProperty("serverNettyWorkerGroupEnable", "false");
+            defaults.setProperty("serverSelectorThreads", Integer.toString(SOCKET_THREADS));
+        }
+        return defaults;
+    }
+}

@@ -1,0 +1,28 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+
+class DataPathDefaultsTest {
+    private static final RocketMqRelease NEW = new RocketMqRelease(5, 5, 0);
+    private final Properties file = new Properties();
+
+    @Test
+    void codecThreadsStayWithTlsAndInOlderReleases() {
+        Map<String, String> batchOnly = Map.of("haTransferBatchSize", "262144");
+        assertEquals("false", DataPathDefaults.beside(file, NEW, false).get("serverNettyWorkerGroupEnable"));
+        assertEquals(batchOnly, DataPathDefaults.beside(file, NEW, true));
+        assertEquals(batchOnly, DataPathDefaults.beside(file, new RocketMqRelease(5, 4, 0), false));
+    }
+
+    @Test
+    void theFileWins() {
+        file.setProperty("haTransferBatchSize", "32768");
+        file.setProperty("serverWorkerThreads", "32");
+        assertEquals(Map.of(), DataPathDefaults.beside(file, NEW, false));
+    }
+}

@@ -58,7 +58,9 @@ final class HiddenAccess {
     }
 
     private static AccessibleObject handle(Hidden member) {
-        return HANDLES.computeIfAbsent(member, HiddenAccess::resolve);
+        // Each message comes here, and computeIfAbsent may lock even for a key that is present.
+        AccessibleObject known = HANDLES.get(member);
+        return known != null ? known : HANDLES.computeIfAbsent(member, HiddenAccess::resolve);
     }
 
     private static AccessibleObject resolve(Hidden hidden) {

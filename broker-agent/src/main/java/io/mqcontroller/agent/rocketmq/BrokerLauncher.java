@@ -96,15 +96,10 @@ final class BrokerLauncher {
         System.out.printf(
                 "The broker[%s, %s] with agent boot success. serializeType=%s%n",
                 config.getBrokerName(), broker.getBrokerAddr(), RemotingCommand.getSerializeTypeConfigInThisServer());
-        if (proxy.isPresent()) {
-            proxy.get()
-                    .start(
-                            proxyFile,
-                            Path.of(config.getRocketmqHome()),
-                            config.getBrokerClusterName(),
-                            config.getNamesrvAddr());
-        }
         problemOfTheStart(broker).ifPresent(problem -> System.out.println("mqbroker: " + problem));
+        if (proxy.isPresent()) {
+            proxy.get().start(proxyFile, broker);
+        }
     }
 
     /** Waits until the broker has a role, or the agent says what keeps it from one, or a while has passed. */

@@ -7,6 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /**
  * Starts RocketMQ's proxy in the process of the broker. It serves its clients as a proxy of the cluster, and not of this
@@ -14,6 +19,7 @@ import java.util.Optional;
  */
 final class ProxyInProcess {
     private static final String STARTUP = "org.apache.rocketmq.proxy.ProxyStartup";
+    private static final long POLL_MS = 250;
 
     private final Method main;
 
@@ -33,18 +39,43 @@ final class ProxyInProcess {
     }
 
     /**
-     * Starts the proxy; returns when it serves.
+     * Starts the proxy as soon as the cluster has a master; returns when it serves.
      *
      * @param file its configuration; empty: that of the installation, or its defaults
      */
-    void start(Optional<Path> file, Path home, String cluster, String nameServers) throws IOException {
-        Path inHome = home.resolve("conf/rmq-proxy.json");
-        Path configuration = file.isPresent() ? file.get() : Files.exists(inHome) ? inHome : defaults(cluster);
-        List<String> arguments = List.of("-pm", "cluster", "-pc", configuration.toString(), "-n", nameServers);
+    void start(Optional<Path> file, BrokerController broker) throws IOException, InterruptedException {
+        awaitMaster(broker);
+        BrokerConfig config = broker.getBrokerConfig();
+        Path inHome = Path.of(config.getRocketmqHome(), "conf/rmq-proxy.json");
+        Path configuration =
+                file.isPresent() ? file.get() : Files.exists(inHome) ? inHome : defaults(config.getBrokerClusterName());
+        List<String> arguments =
+                List.of("-pm", "cluster", "-pc", configuration.toString(), "-n", config.getNamesrvAddr());
         try {
             main.invoke(null, (Object) arguments.toArray(new String[0]));
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalStateException("the proxy did not start", e);
+        }
+    }
+
+    /** The proxy creates a topic when it starts. If no master takes it, the proxy exits the process, and the broker with it. */
+    private static void awaitMaster(BrokerController broker) throws InterruptedException {
+        if (!hasMaster(broker)) {
+            System.out.println("mqbroker: the proxy starts when the name servers know a master of this cluster");
+            do {
+                Thread.sleep(POLL_MS);
+            } while (!hasMaster(broker));
+        }
+    }
+
+    private static boolean hasMaster(BrokerController broker) throws InterruptedException {
+        String cluster = broker.getBrokerConfig().getBrokerClusterName();
+        try {
+            return broker.getBrokerOuterAPI().getBrokerClusterInfo().getBrokerAddrTable().values().stream()
+                    .anyMatch(group -> cluster.equals(group.getCluster())
+                            && group.getBrokerAddrs().containsKey(MixAll.MASTER_ID));
+        } catch (RemotingException | MQBrokerException unavailable) {
+            return false;
         }
     }
 

@@ -13,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
 import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
+import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
@@ -68,6 +69,7 @@ final class AgentAssembly {
     private final VirtualIp virtualIp;
     private final SmallFileSync smallFiles;
     private final GroupMembers members;
+    private final RouteHandover routes;
     private final ClientForwarding forwarding;
     private final ConfirmedHaService replication;
     private final BrokerTables tables;
@@ -102,6 +104,7 @@ final class AgentAssembly {
         SyncedCopies files = new SyncedCopies(StoreFiles.of(settings.properties()));
         smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
+        routes = new RouteHandover(members::listThisBrokerAsMaster, RouteHandover.DEFAULT_TIMEOUT_MS);
         forwarding = new ClientForwarding(
                 ProxyForwarder.of(broker.getNettyClientConfig()),
                 new ClientForwarding.Masters(writes::mayBegin, ownAddress, this::otherMaster),
@@ -116,7 +119,9 @@ final class AgentAssembly {
         replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         roles = new StoreRoleSwitch(
-                store, replication, new BrokerRoleSteps(broker, writes, services, tables, virtualIp, smallFiles));
+                store,
+                replication,
+                new BrokerRoleSteps(broker, writes, services, tables, virtualIp, routes, smallFiles));
         health = StoreHealth.of(store);
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
@@ -267,7 +272,7 @@ final class AgentAssembly {
     void stop(Runnable stopBroker) {
         companion.ifPresent(BrokerCompanion::brokerStops);
         try {
-            OrderlyStop.giveRoleBack(agent, replica, forwarding, virtualIp);
+            OrderlyStop.giveRoleBack(agent, replica, forwarding, virtualIp, routes);
         } finally {
             services.close(housekeeping);
             losses.close();

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -16,6 +17,7 @@ record BrokerRoleSteps(
         MasterServices services,
         BrokerTables tables,
         VirtualIp virtualIp,
+        RouteHandover routes,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
     /** How long the broker's own writes may take to end: they are not counted, but no new ones begin. */
@@ -51,7 +53,18 @@ record BrokerRoleSteps(
         virtualIp.follow(leading.orElse(null));
         smallFiles.syncSoon();
         broker.getReplicasManager().setFenced(false);
-        broker.getReplicasManager().registerBrokerWhenRoleChange();
+        if (leading.isPresent()) {
+            register();
+        } else {
+            routes.begin().thenRun(this::register);
+        }
+    }
+
+    /** Registers the role that the broker has by now, unless it has withdrawn. */
+    private void register() {
+        if (!broker.isIsolated()) {
+            broker.getReplicasManager().registerBrokerWhenRoleChange();
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -20,7 +21,11 @@ final class OrderlyStop {
 
     /** Has the controllers elect another master, if this broker is one. */
     static void giveRoleBack(
-            BrokerAgent agent, RocketMqBrokerReplica replica, ClientForwarding forwarding, VirtualIp virtualIp) {
+            BrokerAgent agent,
+            RocketMqBrokerReplica replica,
+            ClientForwarding forwarding,
+            VirtualIp virtualIp,
+            RouteHandover routes) {
         AgentStatus status = agent.status();
         if (status == null) {
             return;
@@ -39,6 +44,7 @@ final class OrderlyStop {
         };
         if (hasSuccessor) {
             forwarding.holdSendsDuring(resignation);
+            routes.begin().join();
         } else {
             resignation.run();
         }

@@ -25,6 +25,10 @@ public final class GroupMembers {
         return Optional.ofNullable(byId().get(MixAll.MASTER_ID)).filter(this::isOther);
     }
 
+    public boolean listThisBrokerAsMaster() {
+        return ownAddress.get().equals(byId().get(MixAll.MASTER_ID));
+    }
+
     public List<String> others() {
         return byId().values().stream().filter(this::isOther).toList();
     }

@@ -1,0 +1,37 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps a former master in the routes until its successor has registered. If it unregistered or registered as a slave before that,
+ * the routes would have no master for a moment. A proxy that fetches such a route fails all sends until its next refresh.
+ *
+ * @param listedAsMaster whether the name servers name this broker as master; may block
+ */
+public record RouteHandover(BooleanSupplier listedAsMaster, long timeoutMs) {
+    /** Several times what a promotion takes. */
+    public static final long DEFAULT_TIMEOUT_MS = 1_000;
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** Completes when this broker may change its registration, and at the timeout even if a name server hangs. */
+    public CompletableFuture<Void> begin() {
+        CompletableFuture<Void> done =
+                new CompletableFuture<Void>().completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS);
+        BrokerAgent.daemons("mqagent-route-handover")
+                .newThread(() -> poll(done))
+                .start();
+        return done;
+    }
+
+    private void poll(CompletableFuture<Void> done) {
+        while (!done.isDone() && listedAsMaster.getAsBoolean()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        done.complete(null);
+    }
+}

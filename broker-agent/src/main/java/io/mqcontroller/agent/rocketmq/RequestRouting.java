@@ -10,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
 import io.mqcontroller.agent.rocketmq.forwarding.OffsetRequestProcessor;
+import io.mqcontroller.agent.rocketmq.forwarding.PopRequestProcessor;
 import io.mqcontroller.agent.rocketmq.forwarding.ReadRequestProcessor;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.forwarding.StartingPointProcessor;
@@ -57,6 +58,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                             tables::master,
                             staleness::ofOffsets,
                             held.forwarder()),
+                    stock -> new PopRequestProcessor(stock, writes::mayBegin, held, tables::master, held.forwarder()),
                     stock -> new ReadRequestProcessor(stock, staleness::ofRole),
                     stock -> new StartingPointProcessor(stock, held.offsetQueries()));
         }

@@ -40,6 +40,8 @@ public final class MasterServices {
 
     public void start() {
         broker.changeSpecialServiceStatus(true);
+        // On a slave this thread sleeps for 5 s and then forgets what was popped, even if it is master by then.
+        broker.getPopMessageProcessor().getPopBufferMergeService().wakeup();
     }
 
     /** Returns when their threads have ended. */

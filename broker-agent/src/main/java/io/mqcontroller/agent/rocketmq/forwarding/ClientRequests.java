@@ -42,6 +42,7 @@ public final class ClientRequests {
      * @param sends in the place of RocketMQ's processor
      * @param writes puts one before RocketMQ's
      * @param offsets likewise
+     * @param pops likewise
      * @param reads likewise
      * @param startingPoints likewise
      */
@@ -50,11 +51,13 @@ public final class ClientRequests {
             NettyRequestProcessor sends,
             UnaryOperator<NettyRequestProcessor> writes,
             UnaryOperator<NettyRequestProcessor> offsets,
+            UnaryOperator<NettyRequestProcessor> pops,
             UnaryOperator<NettyRequestProcessor> reads,
             UnaryOperator<NettyRequestProcessor> startingPoints) {
         replace(server, SEND_CODES, stock -> sends, UnaryOperator.identity());
         replace(server, OTHER_WRITE_CODES, writes, UnaryOperator.identity());
         replace(server, OffsetRequestProcessor.CODES, offsets, UnaryOperator.identity());
+        replace(server, PopRequestProcessor.CODES, pops, UnaryOperator.identity());
         replace(server, ReadRequestProcessor.CODES, reads, UnaryOperator.identity());
         Pair<NettyRequestProcessor, ExecutorService> admin = server.getDefaultProcessorPair();
         for (int code : HeldOffsetQueries.STARTING_POINT_CODES) {

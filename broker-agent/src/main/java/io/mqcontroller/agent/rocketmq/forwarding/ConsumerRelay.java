@@ -30,7 +30,7 @@ public final class ConsumerRelay implements NettyRequestProcessor {
     };
 
     /** As long as consumers wait for a pull that finds nothing. */
-    private static final long TIMEOUT_MS = 30_000;
+    static final long TIMEOUT_MS = 30_000;
 
     private final Forwarder forwarder;
     private final Supplier<Optional<String>> successor;

@@ -85,8 +85,8 @@ public final class SendRelay {
             return false;
         }
         long nowNanos = System.nanoTime();
-        if (request.getCode() != RequestCode.UPDATE_CONSUMER_OFFSET) {
-            // Commits of consumers don't count: they come all the time, also when nothing is sent, and a broker that
+        if (request.getCode() != RequestCode.UPDATE_CONSUMER_OFFSET && !PopRequestProcessor.handles(request)) {
+            // Requests of consumers don't count: they come all the time, also when nothing is sent, and a broker that
             // ends does not stay for them.
             lastSentNanos = nowNanos;
         }
@@ -168,7 +168,9 @@ public final class SendRelay {
             return;
         }
         underWay.incrementAndGet();
-        forwarder.forward(next.ctx, next.request, master, limits.keptMs()).whenComplete((response, failure) -> {
+        // The master holds a pop until a message arrives.
+        long timeoutMs = next.request.getCode() == RequestCode.POP_MESSAGE ? ConsumerRelay.TIMEOUT_MS : limits.keptMs();
+        forwarder.forward(next.ctx, next.request, master, timeoutMs).whenComplete((response, failure) -> {
             if (failure != null) {
                 fail(next, master, failure);
             } else if (response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {

@@ -108,6 +108,10 @@
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1-proxy</artifactId><version>${project.version}</version><type>pom</type>
           <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-grpc-driver</artifactId><version>${project.version}</version>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

@@ -38,7 +38,7 @@
     <profile>
       <id>proxy</id>
       <activation><property><name>it.features</name></property></activation>
-      <modules><module>5.5.1-proxy</module></modules>
+      <modules><module>5.5.1-proxy</module><module>grpc-driver</module></modules>
     </profile>
     <profile>
       <id>4.3.2</id>

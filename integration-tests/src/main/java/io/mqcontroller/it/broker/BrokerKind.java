@@ -51,6 +51,19 @@ public enum BrokerKind {
         Map<String, String> environment(String version, Path home, String jvmOptions) {
             return WITH_AGENT.environment(version, home, jvmOptions);
         }
+    },
+
+    /** As {@link #WITH_PROXY}, with the proxy's configuration in the broker's own installation. */
+    WITH_INSTALLED_PROXY {
+        @Override
+        List<String> command(Product product, String version, Path home, String jvmOptions, Path configuration) {
+            return List.of(product.broker().toString(), "-c", configuration.toString(), "--enable-proxy");
+        }
+
+        @Override
+        Map<String, String> environment(String version, Path home, String jvmOptions) {
+            return WITH_AGENT.environment(version, home, jvmOptions);
+        }
     };
 
     abstract List<String> command(Product product, String version, Path home, String jvmOptions, Path configuration);

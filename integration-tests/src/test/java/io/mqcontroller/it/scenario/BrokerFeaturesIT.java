@@ -43,7 +43,8 @@ class BrokerFeaturesIT {
         return Arrays.stream(Feature.values()).filter(one -> wanted.contains("all") || wanted.contains(one.name()));
     }
 
-    @ParameterizedTest
+    // The property may name only other tests, such as "grpc".
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("features")
     void aMasterIsReplacedAndComesBack(Feature feature) throws IOException {
         Path tier = Folders.temporary("tier");

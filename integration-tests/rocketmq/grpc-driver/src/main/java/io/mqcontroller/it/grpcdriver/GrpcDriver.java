@@ -1,0 +1,123 @@
+package io.mqcontroller.it.grpcdriver;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientException;
+import org.apache.rocketmq.client.apis.ClientServiceProvider;
+import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.Message;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.apis.producer.Producer;
+
+/**
+ * Runs a producer, a simple consumer and a push consumer with the client's default timeouts and retries, until standard input is
+ * closed. The arguments are {@code ENDPOINTS TOPIC PAUSE_MS}, the last being the time between two sends. It prints:
+ *
+ * <pre>
+ * SEND start end ok|unknown key -1 -1 detail
+ * RECV time key simple|push
+ * </pre>
+ */
+public final class GrpcDriver {
+    private static final Duration LONG_POLL = Duration.ofSeconds(5);
+    /** The shortest that a proxy allows by default. */
+    private static final Duration INVISIBLE = Duration.ofSeconds(10);
+
+    private static final int BATCH = 32;
+
+    private final ClientServiceProvider clients = ClientServiceProvider.loadService();
+    private final ClientConfiguration configuration;
+    private final String topic;
+    private final long pauseMs;
+    private long sent;
+
+    private GrpcDriver(String endpoints, String topic, long pauseMs) {
+        configuration = ClientConfiguration.newBuilder()
+                .setEndpoints(endpoints)
+                .enableSsl(false)
+                .build();
+        this.topic = topic;
+        this.pauseMs = pauseMs;
+    }
+
+    public static void main(String[] args) {
+        // The clients' threads would keep the process alive.
+        try {
+            new GrpcDriver(args[0], args[1], Long.parseLong(args[2])).start();
+            System.in.transferTo(OutputStream.nullOutputStream());
+            System.exit(0);
+        } catch (ClientException | IOException | RuntimeException e) {
+            e.printStackTrace();
+            System.exit(1);
+        }
+    }
+
+    private void start() throws ClientException {
+        Map<String, FilterExpression> subscription = Map.of(topic, FilterExpression.SUB_ALL);
+        Producer producer = clients.newProducerBuilder()
+                .setClientConfiguration(configuration)
+                .setTopics(topic)
+                .build();
+        SimpleConsumer simple = clients.newSimpleConsumerBuilder()
+                .setClientConfiguration(configuration)
+                .setConsumerGroup(topic + "-simple")
+                .setSubscriptionExpressions(subscription)
+                .setAwaitDuration(LONG_POLL)
+                .build();
+        clients.newPushConsumerBuilder()
+                .setClientConfiguration(configuration)
+                .setConsumerGroup(topic + "-push")
+                .setSubscriptionExpressions(subscription)
+                .setMessageListener(message -> {
+                    report(message, "push");
+                    return ConsumeResult.SUCCESS;
+                })
+                .build();
+        repeat(() -> receive(simple));
+        repeat(() -> send(producer));
+    }
+
+    private void send(Producer producer) {
+        String key = topic + "-" + sent++;
+        Message message = clients.newMessageBuilder()
+                .setTopic(topic)
+                .setBody(key.getBytes(StandardCharsets.UTF_8))
+                .build();
+        long startMs = System.currentTimeMillis();
+        String outcome;
+        try {
+            outcome = "ok " + key + " -1 -1 " + producer.send(message).getMessageId();
+        } catch (ClientException | RuntimeException e) {
+            outcome = "unknown " + key + " -1 -1 " + e.toString().replace('\n', ' ');
+        }
+        System.out.println("SEND " + startMs + " " + System.currentTimeMillis() + " " + outcome);
+    }
+
+    private static void receive(SimpleConsumer consumer) {
+        try {
+            for (MessageView message : consumer.receive(BATCH, INVISIBLE)) {
+                report(message, "simple");
+                consumer.ack(message);
+            }
+        } catch (ClientException | RuntimeException e) {
+            System.out.println("ERROR " + System.currentTimeMillis() + " " + e);
+        }
+    }
+
+    private static void report(MessageView message, String consumer) {
+        System.out.println("RECV " + System.currentTimeMillis() + " " + StandardCharsets.UTF_8.decode(message.getBody())
+                + " " + consumer);
+    }
+
+    private void repeat(Runnable step) {
+        Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(step, 0, pauseMs, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,167 @@
+package io.mqcontroller.it.grpc;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.operator.AdminSession;
+import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Ports;
+import io.mqcontroller.it.remoting.RemotingClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs two brokers with a proxy in each, a separate proxy, and an application for each library and kind of proxy. */
+public final class GrpcCluster implements AutoCloseable {
+    private static final String RELEASE = Checkout.NEWEST_RELEASE + "-proxy";
+
+    private final TestCluster cluster;
+    private final AdminSession admin;
+    private final int routeRefreshSeconds;
+    private final Map<Broker, String> endpoints = new HashMap<>();
+    private final List<GrpcApplication> applications = new ArrayList<>();
+    private String separateEndpoint;
+    private ManagedProcess separate;
+    private int topics;
+
+    /**
+     * Starts only the name server and {@code mqadmin}.
+     *
+     * @param routeRefreshSeconds the proxies' {@code topicRouteServiceCacheRefreshSeconds}
+     */
+    public GrpcCluster(TestCluster.Builder builder, int routeRefreshSeconds) {
+        GrpcLibrary.install();
+        this.routeRefreshSeconds = routeRefreshSeconds;
+        // Pop consumers need the timer wheel.
+        cluster = builder.version(RELEASE).brokerKey("timerWheelEnable", "true").prepare();
+        admin = new AdminSession(RELEASE, cluster.folder(), cluster.nameServer().address());
+        for (Broker broker : cluster.brokers()) {
+            broker.use(BrokerKind.WITH_INSTALLED_PROXY);
+            endpoints.put(broker, configureProxy(broker.home()));
+        }
+    }
+
+    public TestCluster cluster() {
+        return cluster;
+    }
+
+    /** Starts the controllers, brokers and proxies. */
+    public void start() {
+        cluster.heal();
+        Path home = cluster.folder().resolve("home-proxy");
+        separateEndpoint = configureProxy(home);
+        List<String> command = ApacheCommand.of(
+                RELEASE,
+                home,
+                "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                "proxy.ProxyStartup",
+                "-pm",
+                "cluster",
+                "-n",
+                cluster.nameServer().address());
+        separate = ManagedProcess.start("proxy", cluster.folder(), command, Map.of("RMQ_PROXY_HOME", home.toString()));
+        awaitProxy(separateEndpoint);
+    }
+
+    /** Returns the endpoint. Proxies on one machine differ in their ports, which only {@code useEndpointPortFromRequest} preserves. */
+    private String configureProxy(Path home) {
+        int port = Ports.free();
+        String json =
+                """
+                {"rocketMQClusterName": "%s", "grpcServerPort": %d, "remotingListenPort": %d, "localServeAddr": "127.0.0.1",
+                 "useEndpointPortFromRequest": true, "topicRouteServiceCacheRefreshSeconds": %d}
+                """
+                        .formatted(Broker.CLUSTER, port, Ports.free(), routeRefreshSeconds);
+        try {
+            Files.writeString(Files.createDirectories(home.resolve("conf")).resolve("rmq-proxy.json"), json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return "127.0.0.1:" + port;
+    }
+
+    private void awaitProxy(String endpoint) {
+        cluster.await("a proxy listens at " + endpoint, 120, () -> {
+            new RemotingClient(endpoint).close();
+            return true;
+        });
+    }
+
+    public Broker slave() {
+        Broker master = cluster.master();
+        return cluster.brokers().stream()
+                .filter(broker -> broker != master)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Replaces the applications with new ones on new topics, and waits until they send. The Java client gets the proxies of both
+     * brokers, the master's first. The Node.js client cannot use a list, so it gets the slave's.
+     */
+    public List<GrpcApplication> startApplications() {
+        stopApplications();
+        endpoints.values().forEach(this::awaitProxy);
+        String ofSlave = endpoints.get(slave());
+        startApplication(GrpcLibrary.JAVA, "separate proxy", separateEndpoint);
+        startApplication(GrpcLibrary.JAVA, "proxies in both brokers", endpoints.get(cluster.master()) + ";" + ofSlave);
+        startApplication(GrpcLibrary.NODE, "separate proxy", separateEndpoint);
+        startApplication(GrpcLibrary.NODE, "proxy in the surviving broker", ofSlave);
+        awaitMoreSends(40);
+        return List.copyOf(applications);
+    }
+
+    private void startApplication(GrpcLibrary library, String proxy, String endpoint) {
+        String topic = "grpc-" + ++topics;
+        cluster.await(
+                "topic " + topic + " is created",
+                60,
+                () -> admin.run(
+                        "updateTopic",
+                        "-c",
+                        Broker.CLUSTER,
+                        "-t",
+                        topic,
+                        "-r",
+                        "4",
+                        "-w",
+                        "4",
+                        "-a",
+                        "+message.type=NORMAL"),
+                output -> output.contains("success"));
+        applications.add(new GrpcApplication(library, proxy, endpoint, topic, cluster.folder()));
+    }
+
+    /** Waits until each application has had this many more messages acknowledged. */
+    public void awaitMoreSends(int count) {
+        long nowMs = System.currentTimeMillis();
+        for (GrpcApplication application : applications) {
+            cluster.await(
+                    application + " sends",
+                    120,
+                    () -> application.acknowledgedSince(nowMs).size() >= count);
+        }
+    }
+
+    public void stopApplications() {
+        applications.forEach(GrpcApplication::close);
+        applications.clear();
+    }
+
+    @Override
+    public void close() {
+        stopApplications();
+        if (separate != null) {
+            separate.close();
+        }
+        admin.close();
+        cluster.close();
+    }
+}

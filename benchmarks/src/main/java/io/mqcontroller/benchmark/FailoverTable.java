@@ -1,8 +1,11 @@
 package io.mqcontroller.benchmark;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** Medians of failovers, and the longest pause, as Markdown. */
@@ -13,7 +16,11 @@ final class FailoverTable {
                     + "|---|---|---:|---:|---:|---:|---:|---:|---:|---:|\n";
     private static final String LEADER_HEAD =
             "\n| controllers whose leader is killed | runs | no change for | longest |\n|---|---:|---:|---:|\n";
+    private static final String GRPC_HEAD =
+            "| group | fault | gRPC client | runs | sends paused | longest pause | failed sends in all runs |\n"
+                    + "|---|---|---|---:|---:|---:|---:|\n";
 
+    private final Map<String, List<GrpcPause>> grpcPauses = new LinkedHashMap<>();
     private final StringBuilder rows = new StringBuilder();
     private final StringBuilder leaderRows = new StringBuilder();
     private final StringBuilder remarks = new StringBuilder();
@@ -43,6 +50,28 @@ final class FailoverTable {
                 ms(median(measured, Measured::afterLoadMs))));
     }
 
+    /** What one gRPC producer saw of one failover. */
+    record GrpcPause(long pausedMs, int failedSends) {}
+
+    void addGrpc(String group, MeasuredFault fault, String client, GrpcPause pause) {
+        grpcPauses
+                .computeIfAbsent(String.join(" | ", group, fault.inWords(), client), row -> new ArrayList<>())
+                .add(pause);
+    }
+
+    private String grpcTable() {
+        StringBuilder text = new StringBuilder(grpcPauses.isEmpty() ? "" : GRPC_HEAD);
+        grpcPauses.forEach((row, pauses) -> text.append(String.format(
+                Locale.ROOT,
+                "| %s | %d | **%s** | %s | %d |%n",
+                row,
+                pauses.size(),
+                ms(median(pauses, GrpcPause::pausedMs)),
+                ms(pauses.stream().mapToLong(GrpcPause::pausedMs).max().orElse(0)),
+                pauses.stream().mapToInt(GrpcPause::failedSends).sum())));
+        return text.toString();
+    }
+
     /** Times without a change after the leader of these controllers was killed. */
     void addLeaderLosses(String controllers, List<Long> timesMs) {
         leaderRows.append(String.format(
@@ -65,7 +94,10 @@ final class FailoverTable {
 
     @Override
     public String toString() {
-        return (rows.isEmpty() ? "" : HEAD + rows) + (leaderRows.isEmpty() ? "" : LEADER_HEAD + leaderRows) + remarks;
+        return (rows.isEmpty() ? "" : HEAD + rows)
+                + grpcTable()
+                + (leaderRows.isEmpty() ? "" : LEADER_HEAD + leaderRows)
+                + remarks;
     }
 
     private static String ms(long time) {

@@ -8,6 +8,7 @@ import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.MasterFault;
 import io.mqcontroller.it.fault.Network;
+import io.mqcontroller.it.grpc.GrpcCluster;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.Placement;
 import io.mqcontroller.it.process.Product;
@@ -99,6 +100,18 @@ public final class FailoverTimes implements Callable<Integer> {
     private List<MeasuredFault> withoutClient = List.of();
 
     @Option(
+            names = "--grpc",
+            description = "Measures the gRPC clients instead. Needs Node.js, npm and a build with -Dit.features=grpc.")
+    private boolean grpc;
+
+    @Option(
+            names = "--route-refresh",
+            paramLabel = "SECONDS",
+            defaultValue = "20",
+            description = "With --grpc, the proxies' topicRouteServiceCacheRefreshSeconds: ${DEFAULT-VALUE}.")
+    private int routeRefreshSeconds;
+
+    @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
             description = "A key of the brokers' configuration; may be repeated.")
@@ -172,13 +185,17 @@ public final class FailoverTimes implements Callable<Integer> {
     /** The exit code: 1 if something could not be measured. */
     @Override
     public Integer call() throws IOException {
+        if (grpc && (agents.contains(false) || faults.stream().anyMatch(MeasuredFault::isCut))) {
+            System.err.println("--grpc supports neither --agents false nor the cut-* faults; measure those without it");
+            return CommandLine.ExitCode.USAGE;
+        }
         List<Group> groups = runs > 0 ? groups() : List.of();
         long beganNanos = System.nanoTime();
         for (int i = 0; i < groups.size(); i++) {
             double share = minutes * (i + 1) / groups.size();
             long endNanos = beganNanos + (long) (share * TimeUnit.MINUTES.toNanos(1));
             Group group = groups.get(i);
-            attempt(group.toString(), () -> measure(group, endNanos));
+            attempt(group.toString(), grpc ? () -> measureGrpc(group, endNanos) : () -> measure(group, endNanos));
         }
         if (leaderRuns > 0) {
             builds().forEach(build -> attempt(build.toString(), () -> killLeaders(build)));
@@ -236,10 +253,7 @@ public final class FailoverTimes implements Callable<Integer> {
         }
     }
 
-    private void measure(Group group, long endNanos) {
-        group.build().use();
-        boolean cuts = faults.stream().anyMatch(MeasuredFault::isCut);
-        Map<MeasuredFault, List<Measured>> done = new EnumMap<>(MeasuredFault.class);
+    private TestCluster.Builder clusterOf(Group group) {
         TestCluster.Builder builder = TestCluster.of("failover-times")
                 .kind(group.build().kind())
                 .agents(group.agent() ? 2 : 0)
@@ -250,8 +264,23 @@ public final class FailoverTimes implements Callable<Integer> {
                 // RocketMQ's default; brokers in tests go without, to start sooner.
                 .brokerKey("timerWheelEnable", "true");
         configuration.forEach(builder::brokerKey);
+        return builder;
+    }
+
+    private void measureGrpc(Group group, long endNanos) {
+        group.build().use();
+        try (GrpcCluster cluster = new GrpcCluster(clusterOf(group), routeRefreshSeconds)) {
+            new GrpcFailovers(cluster, group.toString(), table).measure(faults, runs, endNanos);
+        }
+    }
+
+    private void measure(Group group, long endNanos) {
+        group.build().use();
+        boolean cuts = faults.stream().anyMatch(MeasuredFault::isCut);
+        Map<MeasuredFault, List<Measured>> done = new EnumMap<>(MeasuredFault.class);
         try (Network network = cuts ? Network.open() : null;
-                TestCluster cluster = builder.placement(cuts ? network.hostForEach() : Placement.LOCAL)
+                TestCluster cluster = clusterOf(group)
+                        .placement(cuts ? network.hostForEach() : Placement.LOCAL)
                         .start()) {
             String nameServer = cluster.nameServer().address();
             List<String> brokers =

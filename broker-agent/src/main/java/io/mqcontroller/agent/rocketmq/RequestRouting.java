@@ -41,7 +41,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     /** Writes need the permit, and consumers a broker that is not stale. */
     void guardClientRequests(WritesInProgress writes, ClientForwarding held, Staleness staleness) {
-        AnswerGate gate = gateOf(writes);
+        AnswerGate gate = new AnswerGate(writes);
         PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, held);
         sends.registerSendMessageHook(broker.getSendMessageHookList());
         sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
@@ -96,17 +96,13 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                 .guard(new PermittedProcessor(
                         new ResendProcessor(new ResendReceiver(broker)),
                         writes,
-                        gateOf(writes),
+                        new AnswerGate(writes),
                         (ctx, request) -> false));
         ExecutorService thread = reader("mqagent-resend");
         for (RemotingServer port : ports()) {
             port.registerProcessor(AgentRequest.RESEND_CHECK.code(), resends, thread);
             port.registerProcessor(AgentRequest.RESEND_STORE.code(), resends, thread);
         }
-    }
-
-    private AnswerGate gateOf(WritesInProgress writes) {
-        return new AnswerGate(writes, broker.getMessageStoreConfig()::isAllAckInSyncStateSet);
     }
 
     private List<RemotingServer> ports() {

@@ -216,7 +216,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
-                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush close"),
+                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush"),
                     overrides(
                             "io/netty/handler/ssl/SslContext",
                             "isClient cipherSuites applicationProtocolNegotiator newEngine sessionContext"))

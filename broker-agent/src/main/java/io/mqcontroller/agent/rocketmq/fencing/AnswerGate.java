@@ -8,7 +8,6 @@ import io.netty.channel.ChannelPromise;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.NoSuchElementException;
-import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.RemotingCodeDistributionHandler;
@@ -26,12 +25,9 @@ public final class AnswerGate {
     private static final AttributeKey<Boolean> INSTALLED = AttributeKey.valueOf("mqagent-answer-gate");
 
     private final WritesInProgress writes;
-    private final BooleanSupplier allAck;
 
-    /** @param allAck whether writes wait for the whole SyncStateSet */
-    public AnswerGate(WritesInProgress writes, BooleanSupplier allAck) {
+    public AnswerGate(WritesInProgress writes) {
         this.writes = writes;
-        this.allAck = allAck;
     }
 
     /**
@@ -81,7 +77,7 @@ public final class AnswerGate {
             if (pipeline.get(NettyRemotingServer.TLS_HANDLER_NAME) != null) {
                 pipeline.addAfter(encoder.executor(), encoder.name(), "mqagent-ticket", new TlsCheck());
             } else {
-                pipeline.addFirst("mqagent-answer-writer", new AnswerWriter(writes, allAck));
+                pipeline.addFirst("mqagent-answer-writer", new AnswerWriter(writes));
                 pipeline.addLast(ImmediateEventExecutor.INSTANCE, "mqagent-codec-bypass", new CodecBypass(encoder));
             }
             return true;

@@ -44,7 +44,7 @@ class AnswerGateTest {
 
     private final WritePermit permit = new WritePermit();
     private final WritesInProgress writes = new WritesInProgress(permit);
-    private final AnswerGate gate = new AnswerGate(writes, () -> true);
+    private final AnswerGate gate = new AnswerGate(writes);
     private final WriteHolder nothingKept = (ctx, request) -> false;
     private final EventLoopGroup sockets = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final DefaultEventExecutorGroup codecs = new DefaultEventExecutorGroup(1);

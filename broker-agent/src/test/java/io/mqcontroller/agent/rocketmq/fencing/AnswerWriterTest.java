@@ -25,8 +25,7 @@ class AnswerWriterTest {
     private static final int UNKNOWN = ResponseCode.SYSTEM_ERROR;
 
     private final WritePermit permit = new WritePermit();
-    private boolean allAck = true;
-    private final AnswerGate gate = new AnswerGate(new WritesInProgress(permit), () -> allAck);
+    private final AnswerGate gate = new AnswerGate(new WritesInProgress(permit));
     private final RemotingCodeDistributionHandler counter = new RemotingCodeDistributionHandler();
     private final EmbeddedChannel channel = new EmbeddedChannel(new NettyEncoder(), counter);
     private final List<ChannelFuture> written = new ArrayList<>();
@@ -37,18 +36,11 @@ class AnswerWriterTest {
     }
 
     @Test
-    void withAllAckQueuedAnswersShareOneWrite() throws Exception {
+    void eachQueuedAnswerHasItsOwnWrite() throws Exception {
         queue(answer(4), answer(4), answer(4));
-        assertEquals(List.of(List.of(OK, OK, OK)), codesByWrite());
+        assertEquals(List.of(List.of(OK), List.of(OK), List.of(OK)), codesByWrite());
         assertEquals(3, written.stream().filter(ChannelFuture::isSuccess).count());
         assertEquals("{0:3}", counter.getOutBoundSnapshotString());
-    }
-
-    @Test
-    void withoutAllAckEachAnswerHasItsOwnWrite() throws Exception {
-        allAck = false;
-        queue(answer(4), answer(4));
-        assertEquals(List.of(List.of(OK), List.of(OK)), codesByWrite());
     }
 
     @Test
@@ -57,7 +49,7 @@ class AnswerWriterTest {
         RemotingCommand second = answer(4);
         permit.grantWithoutEnd(5);
         queue(answer(5), first, second);
-        assertEquals(List.of(List.of(OK), List.of(UNKNOWN, UNKNOWN)), codesByWrite());
+        assertEquals(List.of(List.of(OK), List.of(UNKNOWN), List.of(UNKNOWN)), codesByWrite());
     }
 
     @Test

@@ -114,6 +114,7 @@ class AgentHaClient extends WakeableHaClient {
 
     /** Lets a frame go to the master, now or later; false ends the connection. */
     private boolean pass(Confirmation frame) throws IOException {
+        new FlushPositionRepair(store).run();
         if (store.getReputFromOffset() < store.getMaxPhyOffset()) {
             DispatcherLoop.announceAppend(store);
         }

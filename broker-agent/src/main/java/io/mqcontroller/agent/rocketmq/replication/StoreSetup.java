@@ -19,6 +19,7 @@ public final class StoreSetup {
         StoreInternals.replaceReplication(store, replication);
         FileQueueStore.addTo(store);
         DispatcherLoop.addTo(store);
+        store.getPutMessageHookList().add(new FlushPositionRepair(store));
         QueueWriteAhead.addTo(store);
         DeletedQueueEnds.addTo(store);
         CompactedTopics.addTo(store, host);

@@ -51,7 +51,7 @@ record BrokerAdmin(String address) {
         try (RemotingClient client = new RemotingClient(address)) {
             RemotingFrame response = client.call(code, fields, body, Client.TIMEOUT_MS);
             if (response.code() != ResponseCode.SUCCESS) {
-                throw new IOException(address + " refused request " + code + ": " + response.remark());
+                throw new IOException(address + " rejected request " + code + ": " + response.remark());
             }
             return response;
         }

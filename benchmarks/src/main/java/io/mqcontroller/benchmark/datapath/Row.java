@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Lists the rows of the table, in the order in which they run. The third replica joins while the commit log is still short, and
- * the many queues come last on their brokers, because they burden a broker for good.
+ * the many queues come last on their brokers, because they burden a broker permanently.
  */
 enum Row {
     ALL_ACK(Stage.ASYNC_FLUSH, Workload.BASE),

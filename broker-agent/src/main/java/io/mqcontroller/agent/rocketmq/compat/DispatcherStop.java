@@ -49,11 +49,6 @@ public final class DispatcherStop {
         }
     }
 
-    /** Undoes {@link #awaitEnd}. */
-    public static void startAgain(DefaultMessageStore store) {
-        DispatcherLoop.takeOver(store);
-    }
-
     private static ServiceThread askToStop(DefaultMessageStore store) {
         ServiceThread dispatcher = StoreInternals.dispatcher(store);
         dispatcher.makeStop();

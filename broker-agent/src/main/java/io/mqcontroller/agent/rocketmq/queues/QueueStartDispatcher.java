@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import java.io.IOException;
 import java.util.Map;
@@ -122,7 +123,7 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
             change.run();
         } finally {
             paused = false;
-            DispatcherStop.startAgain(store);
+            DispatcherLoop.takeOver(store);
         }
     }
 }

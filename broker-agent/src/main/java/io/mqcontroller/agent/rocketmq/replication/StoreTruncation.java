@@ -60,7 +60,7 @@ public final class StoreTruncation {
             }
             dropped.delete();
         } finally {
-            DispatcherStop.startAgain(store);
+            DispatcherLoop.takeOver(store);
         }
     }
 

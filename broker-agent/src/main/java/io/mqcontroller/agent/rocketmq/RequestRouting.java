@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
+import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.mqcontroller.agent.rocketmq.forwarding.OffsetRequestProcessor;
 import io.mqcontroller.agent.rocketmq.forwarding.PopRequestProcessor;
 import io.mqcontroller.agent.rocketmq.forwarding.ReadRequestProcessor;
@@ -46,6 +47,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         sends.registerSendMessageHook(broker.getSendMessageHookList());
         sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
         for (RemotingServer port : ports()) {
+            port.registerRPCHook(new DistinctConsumers());
             ClientRequests.take(
                     port,
                     sends,

@@ -15,8 +15,11 @@ import io.mqcontroller.it.load.DirectLoad;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.remoting.Answer;
+import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -50,6 +53,29 @@ class AgentFailoverIT extends ClusterScenario {
     @Order(2)
     void killedMasterIsReplacedAtOnce() {
         AgentFailover.run(cluster, Fault.KILLED, "agents, all in sync", true);
+    }
+
+    /** After a failover, one connection is direct and the other is forwarded. */
+    @Test
+    void aConsumerWithTwoConnectionsGetsAllQueues() throws IOException {
+        int heartbeat = 34;
+        int listConsumers = 38;
+        String consumer =
+                """
+                {"clientID": "only", "consumerDataSet": [{"groupName": "twice", "consumeType": "CONSUME_PASSIVELY",
+                 "messageModel": "CLUSTERING"}]}
+                """;
+        try (RemotingClient first = new RemotingClient(cluster.master().address());
+                RemotingClient second = new RemotingClient(cluster.master().address())) {
+            for (RemotingClient connection : List.of(first, second)) {
+                assertEquals(
+                        0,
+                        Answer.of(connection.call(heartbeat, Map.of(), consumer, 30_000))
+                                .code());
+            }
+            Answer listed = Answer.of(first.call(listConsumers, Map.of("consumerGroup", "twice"), "", 30_000));
+            assertEquals(Map.of("consumerIdList", List.of("only")), listed.body());
+        }
     }
 
     /** The broker has no certificate until then, as RocketMQ's own has without any settings. */

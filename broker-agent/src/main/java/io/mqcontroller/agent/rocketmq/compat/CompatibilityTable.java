@@ -242,6 +242,7 @@ public final class CompatibilityTable {
             constant(REQUESTS, "END_TRANSACTION", RequestCode.END_TRANSACTION),
             constant(REQUESTS, "SEND_REPLY_MESSAGE", RequestCode.SEND_REPLY_MESSAGE),
             constant(REQUESTS, "SEND_REPLY_MESSAGE_V2", RequestCode.SEND_REPLY_MESSAGE_V2),
+            constant(REQUESTS, "GET_CONSUMER_LIST_BY_GROUP", RequestCode.GET_CONSUMER_LIST_BY_GROUP),
             constant(REQUESTS, "PULL_MESSAGE", RequestCode.PULL_MESSAGE),
             constant(REQUESTS, "LITE_PULL_MESSAGE", RequestCode.LITE_PULL_MESSAGE),
             constant(REQUESTS, "POP_MESSAGE", RequestCode.POP_MESSAGE),

@@ -80,6 +80,7 @@ class AgentHaClient extends WakeableHaClient {
         String master = getMasterAddress();
         boolean known = master != null && !master.isEmpty() && getHaMasterAddress() != null;
         return known
+                && !store.isShutdown()
                 && !reserve.isReached()
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
                 && super.connectMaster();
@@ -90,6 +91,10 @@ class AgentHaClient extends WakeableHaClient {
         super.init();
         StoreInternals.afterEachRead(this, (read, bytes) -> {
             synced.ifPresent(confirmations -> confirmations.afterRead(bytes));
+            if (store.isShutdown()) {
+                // It drops appends from now on, and the master's sends would wait for as long as it stays connected.
+                throw new IllegalStateException("the store is closing; replication ends");
+            }
             if (reserve.isReached()) {
                 throw new IllegalStateException("the disk is almost full; replication resumes when space is available");
             }

@@ -71,7 +71,7 @@ class LayersTest {
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "runtime..", ROOT + "truncation..")
+                .resideInAnyPackage(ROOT + "runtime..", ROOT + "truncation..", ROOT + "kubernetes..", ROOT + "probes..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT + "rocketmq..", "org.apache..", "io.netty..", "org.slf4j..")

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -12,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
+import io.mqcontroller.agent.rocketmq.forwarding.PinnedConnections;
 import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
@@ -46,6 +48,7 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.RemotingClient;
+import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
@@ -100,7 +103,7 @@ final class AgentAssembly {
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         config = AgentConfig.of(host(), settings.properties());
         services = new MasterServices(broker, writes);
-        virtualIp = new VirtualIp(broker, ownAddress, config.masterAddress(), permit);
+        virtualIp = new VirtualIp(broker, ownAddress, config, permit);
         SyncedCopies files = new SyncedCopies(StoreFiles.of(settings.properties()));
         smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
@@ -202,16 +205,24 @@ final class AgentAssembly {
                 .or(() -> companion.flatMap(BrokerCompanion::successor));
     }
 
-    BrokerAgent agent() {
-        return agent;
-    }
-
     StoreRoleSwitch roles() {
         return roles;
     }
 
     String registeredAddress() {
         return virtualIp.registeredAddress();
+    }
+
+    /** Empty before the agent's first step. */
+    Optional<BrokerCondition> condition() {
+        return Optional.ofNullable(agent.status())
+                .map(status -> new BrokerCondition(
+                        status, agent.hasFailed(), permit.mayAppend(), roles.alignedEpoch(), agent.unfit()));
+    }
+
+    RequestPipeline requestPipeline(RequestPipeline stock) {
+        RequestPipeline guarded = admission.pipeline(stock);
+        return config.masterService().isPresent() ? guarded.pipe(new PinnedConnections(permit::mayAppend)) : guarded;
     }
 
     List<PutMessageHook> putMessageHooks() {

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
@@ -35,9 +35,9 @@ final class AgentBrokerController extends BrokerController {
         getConfiguration().registerConfig(settings.properties());
     }
 
-    /** The state of the agent; empty before its first step. */
-    Optional<AgentStatus> agentStatus() {
-        return Optional.ofNullable(parts.agent().status());
+    /** Empty before the agent's first step. Any thread. */
+    Optional<BrokerCondition> condition() {
+        return Optional.ofNullable(parts).flatMap(AgentAssembly::condition);
     }
 
     @Override
@@ -101,7 +101,7 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     public void setRequestPipeline(RequestPipeline stock) {
-        super.setRequestPipeline(admission.pipeline(stock));
+        super.setRequestPipeline(parts.requestPipeline(stock));
     }
 
     /** Builds the response to a send on the thread that completes the write, unless a plug-in's hook could block that thread. */

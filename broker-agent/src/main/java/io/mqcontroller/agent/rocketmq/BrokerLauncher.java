@@ -1,10 +1,14 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.kubernetes.KubernetesApi;
+import io.mqcontroller.agent.probes.BrokerCondition;
+import io.mqcontroller.agent.probes.ProbeServer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.store.Finding;
@@ -13,9 +17,12 @@ import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
@@ -47,6 +54,13 @@ final class BrokerLauncher {
         settings.notices().forEach(BrokerLauncher::say);
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
         BrokerAdmission admission = new BrokerAdmission(settings);
+        AgentConfig agent = AgentConfig.withoutHost(settings.properties());
+        agent.masterService().ifPresent(service -> requirePod());
+        AtomicReference<AgentBrokerController> broker = new AtomicReference<>();
+        if (agent.probePort() > 0 && !arguments.check()) {
+            // Before the store is touched, which can take longer than a liveness probe waits.
+            serveProbes(new InetSocketAddress(settings.server().getBindAddress(), agent.probePort()), broker::get);
+        }
         StoreFiles store = StoreFiles.of(settings.properties());
         try {
             if (arguments.check()) {
@@ -58,7 +72,29 @@ final class BrokerLauncher {
         } catch (IOException | UncheckedIOException e) {
             throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
         }
-        start(new AgentBrokerController(settings, login, admission), proxy, arguments.proxyFile());
+        broker.set(new AgentBrokerController(settings, login, admission));
+        start(broker.get(), proxy, arguments.proxyFile());
+    }
+
+    private static void requirePod() {
+        try {
+            KubernetesApi.ofThisPod();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("masterService cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** @param broker null until it exists */
+    private static void serveProbes(InetSocketAddress address, Supplier<AgentBrokerController> broker)
+            throws StartFailure {
+        try {
+            ProbeServer server = new ProbeServer(
+                    address, () -> Optional.ofNullable(broker.get()).flatMap(AgentBrokerController::condition));
+            say("serving probes on port " + server.port());
+        } catch (IOException e) {
+            throw new StartFailure("probeListenPort " + address.getPort() + " cannot be opened: " + e.getMessage()
+                    + "; choose another port");
+        }
     }
 
     /** RocketMQ names what keeps it from loading a store only in a log. */
@@ -105,7 +141,8 @@ final class BrokerLauncher {
     /** Waits until the broker has a role, or the agent says what keeps it from one, or a while has passed. */
     private static Optional<String> problemOfTheStart(AgentBrokerController broker) throws InterruptedException {
         for (int i = 0; i < START_CHECKS; i++) {
-            Optional<AgentStatus> settled = broker.agentStatus()
+            Optional<AgentStatus> settled = broker.condition()
+                    .map(BrokerCondition::status)
                     .filter(now -> now.roleEpoch() > 0 || !now.problem().isEmpty());
             if (settled.isPresent()) {
                 return settled.map(AgentStatus::problem).filter(problem -> !problem.isEmpty());

@@ -1,6 +1,10 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.kubernetes.KubernetesApi;
+import io.mqcontroller.agent.kubernetes.MasterService;
+import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.MasterAddress;
+import io.mqcontroller.agent.runtime.MovingAddress;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.Channel;
@@ -9,26 +13,39 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MixAll;
 
-/** Moves the group's virtual IP ({@code masterAddress}) to this broker's machine and away from it, as the broker's role changes. Without one it does nothing. */
+/**
+ * Moves the group's virtual IP ({@code masterAddress}) or its Kubernetes Service to this broker and away from it, as the broker's
+ * role changes. Without either it does nothing.
+ */
 final class VirtualIp implements AutoCloseable {
     private final BrokerController broker;
     private final Supplier<String> ownAddress;
     /** Null: there is none. */
-    private final MasterAddress address;
+    private final MovingAddress address;
 
-    /** @param address empty: there is none */
-    VirtualIp(BrokerController broker, Supplier<String> ownAddress, String address, WritePermit permit) {
+    VirtualIp(BrokerController broker, Supplier<String> ownAddress, AgentConfig config, WritePermit permit) {
         this.broker = broker;
         this.ownAddress = ownAddress;
-        this.address = address.isEmpty()
-                ? null
-                : new MasterAddress(
-                        address,
-                        broker.getBrokerConfig().getBrokerIP1(),
-                        () -> permit.remainingMs() > 0,
-                        this::closeConsumersOf,
-                        text -> new BrokerLog().warn(text, null));
+        String ownIp = broker.getBrokerConfig().getBrokerIP1();
+        if (config.masterService().isPresent()) {
+            address = new MasterService(
+                    KubernetesApi.ofThisPod(),
+                    config.masterService().get(),
+                    ownIp,
+                    this::registerAgain,
+                    new BrokerLog());
+        } else if (!config.masterAddress().isEmpty()) {
+            address = new MasterAddress(
+                    config.masterAddress(),
+                    ownIp,
+                    () -> permit.remainingMs() > 0,
+                    this::closeConsumersOf,
+                    text -> new BrokerLog().warn(text, null));
+        } else {
+            address = null;
+        }
     }
 
     /** Whether masters of this group are known by such an address. */
@@ -49,8 +66,10 @@ final class VirtualIp implements AutoCloseable {
 
     /** Under which the broker registers. */
     String registeredAddress() {
-        return address != null && address.isHeld()
-                ? address.address() + ":" + broker.getNettyServerConfig().getListenPort()
+        // A demoted master has its slave's id first. Under the shared address, that would remove its successor from the
+        // routes.
+        return address != null && address.isHeld() && broker.getBrokerConfig().getBrokerId() == MixAll.MASTER_ID
+                ? address.address(broker.getNettyServerConfig().getListenPort())
                 : ownAddress.get();
     }
 
@@ -63,12 +82,25 @@ final class VirtualIp implements AutoCloseable {
             address.letGo();
             return;
         }
-        address.take();
-        // Else clients would take the slave that this broker was for another one.
+        address.take(leading.epoch());
+        broker.getScheduledExecutorService().execute(() -> unregisterAsSlave(leading.brokerId()));
+    }
+
+    /** Clients would take the slave that this broker was for another one. */
+    private void unregisterAsSlave(long brokerId) {
         BrokerConfig config = broker.getBrokerConfig();
-        broker.getScheduledExecutorService().execute(() -> broker.getBrokerOuterAPI()
-                .unregisterBrokerAll(
-                        config.getBrokerClusterName(), ownAddress.get(), config.getBrokerName(), leading.brokerId()));
+        broker.getBrokerOuterAPI()
+                .unregisterBrokerAll(config.getBrokerClusterName(), ownAddress.get(), config.getBrokerName(), brokerId);
+        // Name servers remove by address, so this may have hit a newer registration under the broker's own.
+        if (!address.isHeld()) {
+            registerAgain();
+        }
+    }
+
+    private void registerAgain() {
+        if (!broker.isIsolated()) {
+            broker.getReplicasManager().registerBrokerWhenRoleChange();
+        }
     }
 
     /** The broker has given its role back. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,8 @@ import java.util.TreeSet;
  * @param killFrozenBroker {@code killFrozenBroker}: whether that process kills a master that stands still and was replaced
  * @param roleChangeCommand {@code roleChangeCommand}: a program, with its first arguments, that is told of each role; or none
  * @param masterAddress {@code masterAddress}: an IP address that moves with the master, or ""
+ * @param masterService the Kubernetes Service that follows the master, if any
+ * @param probePort {@code probeListenPort}; 0: no probes
  * @param zone {@code brokerZone}: the zone in which the broker stands, for the balance of masters over zones; or ""
  * @param logComparisonBytesPerSecond how fast a slave compares its log with its master's in the background; 0: never
  * @param resendTruncatedMessages whether truncated messages that may have been acknowledged are resent automatically
@@ -43,6 +46,8 @@ public record AgentConfig(
         boolean killFrozenBroker,
         List<String> roleChangeCommand,
         String masterAddress,
+        Optional<Service> masterService,
+        int probePort,
         String zone,
         long logComparisonBytesPerSecond,
         boolean resendTruncatedMessages,
@@ -52,6 +57,8 @@ public record AgentConfig(
     private static final long DEFAULT_RELAY_MS = 35_000;
     /** A terabyte in less than a week. */
     private static final long DEFAULT_COMPARISON_BYTES = 2L << 20;
+
+    private static final int MAX_PORT = 65_535;
 
     private static final Host NO_HOST = new Host("", "", "", "", Path.of(""));
 
@@ -71,12 +78,28 @@ public record AgentConfig(
             "killFrozenBroker",
             "roleChangeCommand",
             "masterAddress",
+            "masterService",
+            "masterServiceAddress",
+            "probeListenPort",
             "brokerZone",
             "logComparisonBytesPerSecond",
             "resendTruncatedMessages");
 
     /** The broker's own data, as known when its configuration has been read. */
     public record Host(String cluster, String brokerName, String address, String haAddress, Path identityFile) {}
+
+    /**
+     * Names the master's Service.
+     *
+     * @param name {@code masterService}, which is also the name of its EndpointSlice
+     * @param address {@code masterServiceAddress}; empty: its cluster IP
+     */
+    public record Service(String name, String address) {}
+
+    /** Reads the keys before the broker exists, so {@link #settings} names none. */
+    public static AgentConfig withoutHost(Properties properties) {
+        return of(NO_HOST, properties);
+    }
 
     /**
      * Reads the keys; others are the broker's business.
@@ -116,6 +139,8 @@ public record AgentConfig(
         }
         List<String> roleChangeCommand = reader.program("roleChangeCommand");
         String masterAddress = reader.ipv4("masterAddress");
+        Optional<Service> masterService = reader.service();
+        int probePort = (int) reader.number("probeListenPort", 0, 0, MAX_PORT);
         String zone = reader.name("brokerZone");
         long comparisonBytes = reader.number("logComparisonBytesPerSecond", DEFAULT_COMPARISON_BYTES, 0, 1L << 40);
         boolean resend = reader.bool("resendTruncatedMessages", false);
@@ -150,6 +175,8 @@ public record AgentConfig(
                 killFrozenBroker,
                 roleChangeCommand,
                 masterAddress,
+                masterService,
+                probePort,
                 zone,
                 comparisonBytes,
                 resend,
@@ -160,7 +187,7 @@ public record AgentConfig(
     public static List<String> mistakes(Properties properties) {
         List<String> mistakes = new ArrayList<>();
         try {
-            of(NO_HOST, properties);
+            withoutHost(properties);
         } catch (IllegalArgumentException e) {
             mistakes.addAll(e.getMessage().lines().toList());
         }
@@ -259,6 +286,33 @@ public record AgentConfig(
                         + "\"");
             }
             return use(key, text);
+        }
+
+        Optional<Service> service() {
+            String name = use("masterService", text("masterService"));
+            String address = use("masterServiceAddress", text("masterServiceAddress"));
+            if (name.isEmpty() && address.isEmpty()) {
+                return Optional.empty();
+            }
+            if (!name.matches("[a-z0-9][a-z0-9-]{0,62}")) {
+                mistake("masterService must be the name of a Kubernetes Service, not \"" + name + "\"");
+            }
+            if (!address.isEmpty()
+                    && HostPort.parse(address)
+                            .filter(parsed ->
+                                    parsed.host().matches("[\\w.-]+") && parsed.port() > 0 && parsed.port() <= MAX_PORT)
+                            .isEmpty()) {
+                mistake("masterServiceAddress must be the host:port at which clients reach the Service, not \""
+                        + address + "\"");
+            }
+            if (!text("brokerIP1").isEmpty() && !text("brokerIP1").matches(IPV4)) {
+                mistake("with masterService, brokerIP1 must be the Pod's IPv4 address, not \"" + text("brokerIP1")
+                        + "\"");
+            }
+            if (!text("masterAddress").isEmpty()) {
+                mistake("masterAddress cannot be combined with masterService; remove one of them");
+            }
+            return Optional.of(new Service(name, address));
         }
 
         List<String> addresses(String key) {

@@ -63,6 +63,7 @@ public final class BrokerAgent {
     private volatile List<String> members = List.of();
     private volatile List<ReplicaView> replicas = List.of();
     private volatile boolean ended;
+    private volatile boolean failed;
 
     /**
      * @param permit the permit that the broker asks
@@ -177,6 +178,16 @@ public final class BrokerAgent {
         return status;
     }
 
+    /** Whether an internal error has fenced the broker until it is restarted. Any thread. */
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    /** Why this replica should not be master; empty: no reason. Any thread. */
+    public String unfit() {
+        return probe.unfit();
+    }
+
     /**
      * Fences the broker, gives the role back and waits until a controller has taken it, but no longer than
      * {@code withinMs}. The broker goes on copying or serving reads; writes are over for this process.
@@ -219,6 +230,7 @@ public final class BrokerAgent {
                 // The agent ends, or the thread was woken for nothing.
             } catch (Throwable e) {
                 // A core that has failed half-way can't be trusted with a permit; what was granted runs out by itself.
+                failed = true;
                 executor.fenceForGood();
                 listener.warn("the agent failed; the broker is fenced until it is restarted", e);
                 return;

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * An IP address that moves with the master: its agent puts it on the interface that has the broker's own address, and tells the
  * neighbours. Who knows the master by it need not look for the next one, even when a whole machine has gone.
  */
-public final class MasterAddress implements AutoCloseable {
+public final class MasterAddress implements MovingAddress {
     private static final String KEY = "masterAddress";
 
     private final String address;
@@ -80,21 +80,25 @@ public final class MasterAddress implements AutoCloseable {
     }
 
     /** From now on the address is only where it belongs. */
+    @Override
     public void start() {
         thread.scheduleWithFixedDelay(this::look, 0, AddressPlacement.LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
     }
 
-    public String address() {
-        return address;
+    @Override
+    public String address(int listenPort) {
+        return address + ":" + listenPort;
     }
 
     /** Whether this broker is master by it. */
+    @Override
     public boolean isHeld() {
         return held;
     }
 
     /** Puts it here, if that is allowed. The neighbours are told meanwhile. */
-    public void take() {
+    @Override
+    public void take(int masterEpoch) {
         CompletableFuture.runAsync(
                         () -> {
                             placement.becomeMaster(clock.nowMs());
@@ -106,6 +110,7 @@ public final class MasterAddress implements AutoCloseable {
     }
 
     /** Another one is master, or will be: it is not this broker's any more, and leaves the interface soon, if it was there. */
+    @Override
     public void letGo() {
         held = false;
         thread.execute(() -> {
@@ -115,6 +120,7 @@ public final class MasterAddress implements AutoCloseable {
     }
 
     /** What takes it off the interface. */
+    @Override
     public List<String> letGoCommand() {
         return List.of("ip", "address", "delete", address + "/32", "dev", device);
     }

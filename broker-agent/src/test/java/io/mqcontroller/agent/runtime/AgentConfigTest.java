@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentConfigTest {
@@ -51,6 +53,31 @@ class AgentConfigTest {
                 1,
                 AgentConfig.mistakes(properties(Map.of("controllerAddr", "h:1", "brokerZone", "rack 1")))
                         .size());
+    }
+
+    @Test
+    void probesAndTheServiceAreOffUnlessConfigured() {
+        AgentConfig config = AgentConfig.withoutHost(properties(Map.of("controllerAddr", "h:1")));
+        assertEquals(0, config.probePort());
+        assertEquals(Optional.empty(), config.masterService());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "masterService, ''",
+        "masterService, ../secrets",
+        "masterServiceAddress, tcp://a:10911",
+        "masterServiceAddress, a:70000",
+        "brokerIP1, a-0.pods",
+        "masterAddress, 10.0.0.100"
+    })
+    void aServiceThatCannotWorkIsRejected(String key, String value) {
+        Properties keys = properties(
+                Map.of("controllerAddr", "h:1", "masterService", "a", "masterServiceAddress", "a.ns.svc:10911"));
+        assertEquals(List.of(), AgentConfig.mistakes(keys));
+        keys.setProperty(key, value);
+        String error = AgentConfig.mistakes(keys).get(0);
+        assertTrue(error.contains(key), error);
     }
 
     @Test

@@ -25,7 +25,7 @@ class MasterAddressTest {
         };
         try (MasterAddress address =
                 new MasterAddress("127.0.0.1", "127.0.0.1", () -> true, ip -> {}, logged::add, arpingFails)) {
-            address.take();
+            address.take(1);
             address.start();
 
             await("a second announcement").atMost(30, TimeUnit.SECONDS).until(() -> announcements.get() >= 2);

@@ -1,0 +1,80 @@
+package io.mqcontroller.agent.probes;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Serves each {@link Probe} over HTTP: status 200 or 503, and a line of text. */
+public final class ProbeServer implements AutoCloseable {
+    private static final int MAX_THREADS = 32;
+
+    private final HttpServer server;
+    private final Supplier<Optional<BrokerCondition>> condition;
+    private final ExecutorService threads = new ThreadPoolExecutor(
+            0, MAX_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), BrokerAgent.daemons("mqagent-probes"));
+
+    /** @param condition empty while the broker starts; must not block */
+    public ProbeServer(InetSocketAddress address, Supplier<Optional<BrokerCondition>> condition) throws IOException {
+        this.condition = condition;
+        // In seconds. Without a limit, each incomplete request would keep a thread permanently.
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "5");
+        server = HttpServer.create(address, 0);
+        server.setExecutor(threads);
+        server.createContext("/", this::serve);
+        server.start();
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    /** Accepts every method, because load balancers also check with HEAD and OPTIONS. */
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Optional<Probe> probe = Stream.of(Probe.values())
+                    .filter(each -> each.path().equals(exchange.getRequestURI().getPath()))
+                    .findFirst();
+            if (probe.isEmpty()) {
+                respond(
+                        exchange,
+                        HttpURLConnection.HTTP_NOT_FOUND,
+                        "unknown path; expected one of "
+                                + Stream.of(Probe.values()).map(Probe::path).toList());
+                return;
+            }
+            Probe.Result result = probe.get().evaluate(condition.get());
+            respond(
+                    exchange,
+                    result.passed() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
+                    result.text());
+        }
+    }
+
+    private static void respond(HttpExchange exchange, int status, String line) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+        if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.sendResponseHeaders(status, -1);
+            return;
+        }
+        byte[] body = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

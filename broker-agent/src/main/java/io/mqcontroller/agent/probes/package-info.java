@@ -1,0 +1,2 @@
+/** Serves a broker's HTTP probes, on threads of its own. It imports {@code core} and {@code runtime}. */
+package io.mqcontroller.agent.probes;

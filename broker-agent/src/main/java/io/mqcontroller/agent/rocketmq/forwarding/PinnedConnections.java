@@ -1,0 +1,69 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.AttributeKey;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+
+/**
+ * Closes the connections that are meant for the master when this broker is not master. A Service moves only new connections, and the
+ * clients' routes do not change, so they would stay with a former master permanently.
+ *
+ * <p>A connection does not show whether it came through the Service. It counts as meant for the master if it was used while this
+ * broker was master, or carries a request that clients address to the master.
+ */
+public final class PinnedConnections implements RequestPipeline {
+    /** The nodes need about this long to route to a new master. Requests are forwarded meanwhile. */
+    static final long CHECK_PERIOD_MS = 1_500;
+
+    /** Time for the responses to requests that have been read. A client retries the others, which were not stored. */
+    private static final long DRAIN_MS = 100;
+
+    private static final AttributeKey<Boolean> WATCHED = AttributeKey.valueOf("mqagent-pinned");
+    private static final Set<Integer> FOR_THE_MASTER = Set.of(
+            RequestCode.SEND_MESSAGE,
+            RequestCode.SEND_MESSAGE_V2,
+            RequestCode.SEND_BATCH_MESSAGE,
+            RequestCode.UPDATE_CONSUMER_OFFSET,
+            RequestCode.LOCK_BATCH_MQ,
+            RequestCode.POP_MESSAGE);
+
+    private final BooleanSupplier isMaster;
+
+    /** @param isMaster must not block */
+    public PinnedConnections(BooleanSupplier isMaster) {
+        this.isMaster = isMaster;
+    }
+
+    @Override
+    public void execute(ChannelHandlerContext ctx, RemotingCommand request) {
+        Channel channel = ctx.channel();
+        if (channel.attr(WATCHED).get() == null
+                && (isMaster.getAsBoolean() || FOR_THE_MASTER.contains(request.getCode()))
+                && channel.attr(WATCHED).setIfAbsent(true) == null) {
+            check(channel, true);
+        }
+    }
+
+    private void check(Channel channel, boolean wasMaster) {
+        if (!channel.isActive()) {
+            return;
+        }
+        boolean master = isMaster.getAsBoolean();
+        if (master || wasMaster) {
+            later(channel, CHECK_PERIOD_MS, () -> check(channel, master));
+        } else {
+            channel.config().setAutoRead(false);
+            later(channel, DRAIN_MS, channel::close);
+        }
+    }
+
+    private static void later(Channel channel, long delayMs, Runnable task) {
+        channel.eventLoop().schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,65 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.junit.jupiter.api.Test;
+
+class PinnedConnectionsTest {
+    private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+    private boolean master;
+    private final PinnedConnections connections = new PinnedConnections(() -> master);
+
+    @Test
+    void aFormerMasterStopsReadingAndThenClosesEveryConnection() {
+        master = true;
+        receive(RequestCode.HEART_BEAT);
+        passChecks(3);
+        master = false;
+        passChecks(1);
+        assertTrue(channel.config().isAutoRead());
+        passChecks(1);
+        assertFalse(channel.config().isAutoRead());
+        assertTrue(channel.isOpen());
+        passChecks(1);
+        assertFalse(channel.isOpen());
+    }
+
+    @Test
+    void aBriefFenceClosesNothing() {
+        master = true;
+        receive(RequestCode.SEND_MESSAGE_V2);
+        master = false;
+        passChecks(1);
+        master = true;
+        passChecks(3);
+        assertTrue(channel.isOpen());
+    }
+
+    @Test
+    void aSlaveKeepsItsReadersButNotAProducerThatAnOutdatedNodeHasSentThere() {
+        receive(RequestCode.PULL_MESSAGE);
+        passChecks(3);
+        assertTrue(channel.isOpen());
+        receive(RequestCode.SEND_MESSAGE_V2);
+        passChecks(2);
+        assertFalse(channel.isOpen());
+    }
+
+    private void receive(int code) {
+        channel.freezeTime();
+        connections.execute(channel.pipeline().firstContext(), RemotingCommand.createRequestCommand(code, null));
+    }
+
+    private void passChecks(int checks) {
+        for (int i = 0; i < checks; i++) {
+            channel.advanceTimeBy(PinnedConnections.CHECK_PERIOD_MS, TimeUnit.MILLISECONDS);
+            channel.runPendingTasks();
+        }
+    }
+}

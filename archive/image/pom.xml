@@ -12,7 +12,7 @@
   <!-- It has no classes, but Jib passes over modules with the packaging "pom". -->
   <packaging>jar</packaging>
   <name>archive/image</name>
-  <description>The archive as an image for containers. It needs no container engine and no other image.</description>
+  <description>The container images for controllers and for brokers. They need no container engine and no other image.</description>
 
   <properties>
     <image.folder>${project.build.directory}/image</image.folder>
@@ -23,9 +23,13 @@
   </properties>
 
   <dependencies>
-    <!-- Only the order of the build: the image is made of the archive. -->
+    <!-- Only the order of the build: the images are made of the archive, and of the RocketMQ jars that the tests run. -->
     <dependency>
       <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-archive</artifactId><version>${project.version}</version><type>pom</type>
+      <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1-proxy</artifactId><version>${project.version}</version><type>pom</type>
       <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
@@ -68,64 +72,103 @@
       <plugin>
         <groupId>com.google.cloud.tools</groupId>
         <artifactId>jib-maven-plugin</artifactId>
+        <configuration>
+          <from>
+            <image>scratch</image>
+            <platforms><platform><os>linux</os><architecture>${image.architecture}</architecture></platform></platforms>
+          </from>
+          <extraDirectories>
+            <!-- What changes seldom comes first, so that a new version brings only the last layer. -->
+            <paths>
+              <path><from>${image.folder}/system</from></path>
+              <path><from>${image.folder}/java</from></path>
+              <path><from>${image.folder}/libraries</from></path>
+              <path><from>${image.folder}/mqcontroller</from></path>
+            </paths>
+            <permissions>
+              <permission><file>/bin/*</file><mode>755</mode></permission>
+              <permission><file>/usr/bin/*</file><mode>755</mode></permission>
+              <permission><file>/**/ld-linux*</file><mode>755</mode></permission>
+              <permission><file>/opt/java/bin/*</file><mode>755</mode></permission>
+              <permission><file>/opt/java/lib/j*</file><mode>755</mode></permission>
+              <permission><file>/opt/mqcontroller/bin/*</file><mode>755</mode></permission>
+              <permission><file>/opt/rocketmq/bin/*</file><mode>755</mode></permission>
+              <permission><file>/entrypoint</file><mode>755</mode></permission>
+              <!-- For whichever user the container has. -->
+              <permission><file>/tmp</file><mode>777</mode></permission>
+              <permission><file>/var/lib/mqcontroller</file><mode>777</mode></permission>
+            </permissions>
+          </extraDirectories>
+          <container>
+            <user>10001:10001</user>
+            <!-- "sh mqcontroller -c FILE" works as in the images of RocketMQ. -->
+            <workingDirectory>/opt/mqcontroller/bin</workingDirectory>
+            <volumes><volume>/var/lib/mqcontroller</volume></volumes>
+            <environment>
+              <HOME>/var/lib/mqcontroller</HOME>
+              <JAVA_HOME>/opt/java</JAVA_HOME>
+              <LANG>C.UTF-8</LANG>
+              <MQCTL_CACHE>none</MQCTL_CACHE>
+              <MQCONTROLLER_CACHE>none</MQCONTROLLER_CACHE>
+              <MQCTL_ENDPOINTS>127.0.0.1:9877</MQCTL_ENDPOINTS>
+              <PATH>/opt/mqcontroller/bin:/opt/java/bin:/usr/bin:/bin</PATH>
+            </environment>
+            <labels>
+              <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
+              <org.opencontainers.image.created>${project.build.outputTimestamp}</org.opencontainers.image.created>
+              <org.opencontainers.image.licenses>Apache-2.0</org.opencontainers.image.licenses>
+            </labels>
+            <creationTime>${project.build.outputTimestamp}</creationTime>
+            <filesModificationTime>${project.build.outputTimestamp}</filesModificationTime>
+          </container>
+        </configuration>
         <executions>
           <execution>
             <id>image</id>
             <phase>package</phase>
             <goals><goal>buildTar</goal></goals>
             <configuration>
-              <from>
-                <image>scratch</image>
-                <platforms><platform><os>linux</os><architecture>${image.architecture}</architecture></platform></platforms>
-              </from>
               <to><image>mqcontroller:${image.tag}</image></to>
               <outputPaths><tar>${project.build.directory}/mqcontroller-${project.version}-image.tar</tar></outputPaths>
-              <extraDirectories>
-                <!-- What changes seldom comes first, so that a new version brings only the last layer. -->
-                <paths>
-                  <path><from>${image.folder}/system</from></path>
-                  <path><from>${image.folder}/java</from></path>
-                  <path><from>${image.folder}/libraries</from></path>
-                  <path><from>${image.folder}/mqcontroller</from></path>
-                </paths>
-                <permissions>
-                  <permission><file>/bin/*</file><mode>755</mode></permission>
-                  <permission><file>/usr/bin/*</file><mode>755</mode></permission>
-                  <permission><file>/**/ld-linux*</file><mode>755</mode></permission>
-                  <permission><file>/opt/java/bin/*</file><mode>755</mode></permission>
-                  <permission><file>/opt/java/lib/j*</file><mode>755</mode></permission>
-                  <permission><file>/opt/mqcontroller/bin/*</file><mode>755</mode></permission>
-                  <permission><file>/entrypoint</file><mode>755</mode></permission>
-                  <!-- For whichever user the container has. -->
-                  <permission><file>/tmp</file><mode>777</mode></permission>
-                  <permission><file>/var/lib/mqcontroller</file><mode>777</mode></permission>
-                </permissions>
-              </extraDirectories>
               <container>
                 <entrypoint><entry>/entrypoint</entry></entrypoint>
-                <user>10001:10001</user>
-                <!-- "sh mqcontroller -c FILE" works as in the images of RocketMQ. -->
-                <workingDirectory>/opt/mqcontroller/bin</workingDirectory>
                 <ports><port>9877</port><port>9880</port></ports>
-                <volumes><volume>/var/lib/mqcontroller</volume></volumes>
-                <environment>
-                  <HOME>/var/lib/mqcontroller</HOME>
-                  <JAVA_HOME>/opt/java</JAVA_HOME>
-                  <LANG>C.UTF-8</LANG>
-                  <MQCTL_CACHE>none</MQCTL_CACHE>
-                  <MQCONTROLLER_CACHE>none</MQCONTROLLER_CACHE>
-                  <MQCTL_ENDPOINTS>127.0.0.1:9877</MQCTL_ENDPOINTS>
-                  <PATH>/opt/mqcontroller/bin:/opt/java/bin:/usr/bin:/bin</PATH>
-                </environment>
                 <labels>
                   <org.opencontainers.image.title>mqcontroller</org.opencontainers.image.title>
                   <org.opencontainers.image.description>Controller for RocketMQ broker groups</org.opencontainers.image.description>
-                  <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
-                  <org.opencontainers.image.created>${project.build.outputTimestamp}</org.opencontainers.image.created>
-                  <org.opencontainers.image.licenses>Apache-2.0</org.opencontainers.image.licenses>
                 </labels>
-                <creationTime>${project.build.outputTimestamp}</creationTime>
-                <filesModificationTime>${project.build.outputTimestamp}</filesModificationTime>
+              </container>
+            </configuration>
+          </execution>
+          <execution>
+            <id>broker-image</id>
+            <phase>package</phase>
+            <goals><goal>buildTar</goal></goals>
+            <configuration>
+              <to><image>mqcontroller-broker:${image.tag}</image></to>
+              <outputPaths><tar>${project.build.directory}/mqcontroller-broker-${project.version}-image.tar</tar></outputPaths>
+              <extraDirectories>
+                <paths combine.children="append">
+                  <path>
+                    <from>${project.basedir}/../../integration-tests/rocketmq/5.5.1-proxy/target/lib</from>
+                    <into>/opt/rocketmq/lib</into>
+                  </path>
+                  <path><from>${project.basedir}/src/broker</from><into>/opt/rocketmq</into></path>
+                </paths>
+              </extraDirectories>
+              <container>
+                <entrypoint><entry>/usr/bin/env</entry></entrypoint>
+                <args><arg>broker-init</arg></args>
+                <ports><port>10911</port><port>10912</port></ports>
+                <environment>
+                  <ROCKETMQ_HOME>/opt/rocketmq</ROCKETMQ_HOME>
+                  <JAVA_OPT>-Duser.home=/var/lib/mqcontroller -Drmq.logback.configurationFile=/opt/rocketmq/conf/logback.xml</JAVA_OPT>
+                  <PATH>/opt/mqcontroller/bin:/opt/rocketmq/bin:/opt/java/bin:/usr/bin:/bin</PATH>
+                </environment>
+                <labels>
+                  <org.opencontainers.image.title>mqcontroller-broker</org.opencontainers.image.title>
+                  <org.opencontainers.image.description>Apache RocketMQ with mqcontroller's agent</org.opencontainers.image.description>
+                </labels>
               </container>
             </configuration>
           </execution>

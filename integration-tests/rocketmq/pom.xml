@@ -33,11 +33,19 @@
     <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF</error.prone>
   </properties>
 
-  <!-- Laid out only on request: -Dit.ways=all, -Dit.features=all. -->
+  <!-- Laid out only on request: -Dit.ways=all, -Dit.features=all, -Pimage, -Pkubernetes. -->
   <profiles>
     <profile>
       <id>proxy</id>
       <activation><property><name>it.features</name></property></activation>
+      <modules><module>5.5.1-proxy</module><module>grpc-driver</module></modules>
+    </profile>
+    <profile>
+      <id>image</id>
+      <modules><module>5.5.1-proxy</module></modules>
+    </profile>
+    <profile>
+      <id>kubernetes</id>
       <modules><module>5.5.1-proxy</module><module>grpc-driver</module></modules>
     </profile>
     <profile>

@@ -49,6 +49,9 @@ resources:
   requests: {cpu: 250m, memory: 512Mi}
   limits: {memory: 768Mi}
 
+# RollingUpdate restarts the controllers even while one of them is down. OnDelete leaves the restarts to you, or to the chart rocketmq.
+updateStrategy: RollingUpdate
+
 # Keeps controllers on separate nodes: preferred (if there are enough nodes), required (always) or none.
 antiAffinity: preferred
 # Replaces the antiAffinity rule.

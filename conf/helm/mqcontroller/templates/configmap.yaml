@@ -1,3 +1,4 @@
+{{- $tls := include "mqcontroller.tls" . | fromYaml -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -14,8 +15,8 @@ data:
     controllerDLegerPeers = {{ join ";" $peers }}
     controllerStorePath = /var/lib/mqcontroller
     httpListenPort = 9880
-    tls.server.mode = {{ .Values.tls.mode }}
-    {{- if .Values.tls.secret }}
+    tls.server.mode = {{ $tls.mode }}
+    {{- if $tls.secret }}
     tls.enable = true
     tls.server.certPath = /etc/mqcontroller-tls/tls.crt
     tls.server.keyPath = /etc/mqcontroller-tls/tls.key

@@ -1,4 +1,6 @@
+{{- $tls := include "mqcontroller.tls" . | fromYaml -}}
 {{- $name := include "mqcontroller.fullname" . }}
+{{- $credentials := include "mqcontroller.credentialsSecret" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8,6 +10,9 @@ spec:
   serviceName: {{ $name }}-headless
   replicas: {{ .Values.replicas }}
   podManagementPolicy: Parallel
+  {{- if eq (toString .Values.updateStrategy) "OnDelete" }}
+  updateStrategy: {type: OnDelete}
+  {{- end }}
   selector:
     matchLabels: {{- include "mqcontroller.selectorLabels" . | nindent 6 }}
   template:
@@ -19,6 +24,9 @@ spec:
       annotations:
         # A configuration change restarts the controllers one at a time.
         checksum/configuration: {{ include (print $.Template.BasePath "/configmap.yaml") . | sha256sum }}
+        {{- with ((.Values.global).rocketmq).restartedAt }}
+        mqcontroller/restarted-at: {{ toString . | quote }}
+        {{- end }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -71,9 +79,18 @@ spec:
         - name: mqcontroller
           image: {{ include "mqcontroller.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          {{- with .Values.javaOptions }}
+          {{- if or .Values.javaOptions $credentials }}
           env:
+            {{- with .Values.javaOptions }}
             - {name: JAVA_OPTS, value: {{ . | quote }}}
+            {{- end }}
+            {{- if $credentials }}
+            - {name: MQCONTROLLER_AUTHENTICATIONENABLED, value: force}
+            {{- range list "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
+            - name: MQCONTROLLER_{{ upper . }}
+              valueFrom: {secretKeyRef: {name: {{ quote $credentials }}, key: {{ . }}}}
+            {{- end }}
+            {{- end }}
           {{- end }}
           {{- with .Values.environmentSecrets }}
           envFrom:
@@ -117,7 +134,7 @@ spec:
             - {name: store, mountPath: /var/lib/mqcontroller}
             - {name: configuration, mountPath: /etc/mqcontroller}
             - {name: tmp, mountPath: /tmp}
-            {{- if .Values.tls.secret }}
+            {{- if $tls.secret }}
             - {name: tls, mountPath: /etc/mqcontroller-tls}
             {{- end }}
       volumes:
@@ -125,7 +142,7 @@ spec:
           configMap: {name: {{ $name }}}
         - name: tmp
           emptyDir: {}
-        {{- with .Values.tls.secret }}
+        {{- with $tls.secret }}
         - name: tls
           secret: {secretName: {{ . }}, defaultMode: 0440}
         {{- end }}

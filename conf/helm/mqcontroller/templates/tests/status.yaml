@@ -1,3 +1,5 @@
+{{- /* This Pod has no credentials. The chart rocketmq has its own test. */ -}}
+{{- if not (include "mqcontroller.credentialsSecret" .) -}}
 # "helm test RELEASE" checks that all controllers are running and have a leader.
 apiVersion: v1
 kind: Pod
@@ -26,3 +28,4 @@ spec:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
         capabilities: {drop: [ALL]}
+{{- end }}

@@ -1,0 +1,44 @@
+{{/* The keys of broker.conf that the chart sets, as YAML. */}}
+{{- define "rocketmq.brokerKeys" -}}
+brokerClusterName: {{ quote .root.Values.clusterName }}
+brokerName: {{ quote .group }}
+namesrvAddr: {{ include "rocketmq.nameServers" .root }}
+enableControllerMode: true
+controllerAddr: {{ include "mqcontroller.addresses" .root.Subcharts.mqcontroller }}
+storePathRootDir: /var/lib/mqcontroller/store
+listenPort: 10911
+haListenPort: 10912
+probeListenPort: 10913
+masterService: {{ .name }}
+masterServiceAddress: {{ quote .address }}
+{{- if .root.Values.monitoring.enabled }}
+metricsExporterType: PROM
+metricsPromExporterPort: 5557
+{{- end }}
+{{- if .root.Values.global.rocketmq.secured }}
+useTLS: true
+authenticationEnabled: true
+authorizationEnabled: true
+authenticationMetadataProvider: org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+{{- end }}
+{{- end }}
+
+{{- define "rocketmq.brokerConf" -}}
+{{- $keys := include "rocketmq.brokerKeys" . | fromYaml }}
+{{- $fromEnvironment := list "brokerIP1" "brokerIP2" "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
+{{- $reserved := concat (keys $keys) $fromEnvironment | join " " | lower | splitList " " }}
+{{- range $key, $value := .values.configuration }}
+{{- if has (lower $key) $reserved }}
+{{- fail (printf "groups.%s: the chart manages the key %s; remove it from configuration" $.group $key) }}
+{{- end }}
+{{- $_ := set $keys $key $value }}
+{{- end }}
+{{- if gt (int $keys.minInSyncReplicas) (int .values.replicas) }}
+{{- fail (printf "groups.%s: minInSyncReplicas exceeds replicas, so every send would fail; lower it first" .group) }}
+{{- end }}
+{{- range $key, $value := $keys }}
+{{- /* Helm reads numbers as floats, and would print 1000000 as 1e+06. */}}
+{{ $key }} = {{ if kindIs "string" $value }}{{ $value }}{{ else }}{{ toJson $value }}{{ end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,81 @@
+{{- range include "rocketmq.groups" . | fromYaml }}
+{{- $_ := merge . (dict "port" 10911 "usesApi" true "signs" true) }}
+{{- $_ = set . "root" $ }}
+{{- $_ = set . "configuration" (include "rocketmq.brokerConf" . | trim) }}
+---
+apiVersion: v1
+kind: ConfigMap
+{{ include "rocketmq.metadata" . }}
+data:
+  broker.conf: | {{- .configuration | nindent 4 }}
+---
+# It has no selector, because the master writes its own address into the EndpointSlice.
+{{ include "rocketmq.service" . }}
+---
+# It has no "endpoints", which each upgrade would reset.
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+{{ include "rocketmq.metadata" . }}
+    kubernetes.io/service-name: {{ .name }}
+    endpointslice.kubernetes.io/managed-by: mqcontroller-agent
+addressType: IPv4
+ports:
+  - {name: broker, port: 10911, protocol: TCP}
+---
+{{ include "rocketmq.role" . }}
+rules:
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], resourceNames: [{{ .name }}], verbs: [get, update]}
+  - {apiGroups: [""], resources: [services], resourceNames: [{{ .name }}], verbs: [get]}
+---
+{{ include "rocketmq.disruptionBudget" . }}
+---
+{{ include "rocketmq.statefulSet" . }}
+      # On SIGTERM a master hands its role over, and forwards its clients for up to 35 s.
+      terminationGracePeriodSeconds: 120
+      containers:
+        - {{ include "rocketmq.container" . | indent 10 | trim }}
+          {{- include "rocketmq.resources" . | nindent 10 }}
+          volumeMounts: {{- include "rocketmq.volumeMounts" . | nindent 12 }}
+          env: {{- include "rocketmq.env" . | nindent 12 }}
+            # Replicas reach each other by Pod address, so replication needs neither DNS nor a ready Pod.
+            - {name: MQBROKER_brokerIP1, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: MQBROKER_brokerIP2, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            {{- if $.Values.global.rocketmq.secured }}
+            {{- range list "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
+            - name: MQBROKER_{{ . }}
+              valueFrom: {secretKeyRef: {name: {{ quote $.Values.global.rocketmq.credentialsSecret }}, key: {{ . }}}}
+            {{- end }}
+            {{- end }}
+          ports:
+            - {name: broker, containerPort: 10911}
+            - {name: replication, containerPort: 10912}
+            - {name: probes, containerPort: 10913}
+            - {name: metrics, containerPort: 5557}
+          # A day, because a restart would begin the store's recovery again.
+          startupProbe:
+            httpGet: {path: /startupz, port: probes}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 43200
+          # A minute covers the restart of a crashed broker inside the container.
+          livenessProbe:
+            httpGet: {path: /livez, port: probes}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # Readiness routes no traffic. It stops evictions, so it fails immediately.
+          readinessProbe:
+            httpGet: {path: /readyz, port: probes}
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 1
+  volumeClaimTemplates:
+    - metadata: {name: store}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ .values.persistence.size }}}
+{{- end }}

@@ -1,0 +1,55 @@
+{{- $controllers := include "mqcontroller.fullname" .Subcharts.mqcontroller }}
+{{- $sets := list (dict "name" $controllers "values" .Values.mqcontroller) }}
+{{- $sets = append $sets (dict "name" (printf "%s-namesrv" .Release.Name) "values" .Values.nameServer) }}
+{{- range include "rocketmq.groups" . | fromYaml }}
+{{- $sets = append $sets . }}
+{{- end }}
+{{- $names := list }}
+{{- $pods := list }}
+{{- range $set := $sets }}
+{{- $names = append $names $set.name }}
+{{- range until (int $set.values.replicas) }}
+{{- $pods = append $pods (printf "%s-%d" $set.name .) }}
+{{- end }}
+{{- end }}
+
+{{- /* A restarted Pod could not talk to the others, so the rollout would stop halfway. */}}
+{{- $secured := toString .Values.global.rocketmq.secured }}
+{{- $name := printf "%s-rollout" .Release.Name }}
+{{- $installed := lookup "rbac.authorization.k8s.io/v1" "Role" .Release.Namespace $name }}
+{{- if ne $secured (dig "metadata" "labels" "mqcontroller/secured" $secured $installed) }}
+{{- fail "global.rocketmq.secured differs from the installed release; pass the same values again, or see docs/containers.md" }}
+{{- end }}
+
+{{- with dict "root" $ "name" $name "component" "rollout" "usesApi" true "values" .Values.nameServer }}
+{{ include "rocketmq.role" . }}
+    mqcontroller/secured: {{ quote $secured }}
+rules:
+  - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: {{ toJson $names }}}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get], resourceNames: {{ toJson $names }}}
+  - {apiGroups: [""], resources: [pods], verbs: [get], resourceNames: {{ toJson $pods }}}
+  - {apiGroups: [""], resources: [pods/eviction], verbs: [create], resourceNames: {{ toJson $pods }}}
+---
+# Restarts outdated Pods one at a time, and completes when all Pods are ready.
+apiVersion: batch/v1
+kind: Job
+{{ include "rocketmq.metadata" . }}
+  annotations:
+    helm.sh/hook: post-install,post-upgrade,post-rollback
+    helm.sh/hook-delete-policy: before-hook-creation
+spec:
+  activeDeadlineSeconds: {{ int $.Values.rollout.timeoutSeconds }}
+  ttlSecondsAfterFinished: 86400
+  template:
+    metadata:
+      labels: {{- include "rocketmq.selectorLabels" . | nindent 8 }}
+    spec:
+      {{- include "rocketmq.pod" . | nindent 6 }}
+      restartPolicy: Never
+      containers:
+        - {{ include "rocketmq.container" . | indent 10 | trim }}
+          args: {{ prepend $names "rolling-restart" | toJson }}
+          resources:
+            requests: {cpu: 20m, memory: 192Mi}
+            limits: {memory: 192Mi}
+{{- end }}

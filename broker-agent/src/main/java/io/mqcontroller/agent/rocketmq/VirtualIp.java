@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.kubernetes.MasterService;
+import io.mqcontroller.agent.rocketmq.compat.AbortiveClose;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.MasterAddress;
 import io.mqcontroller.agent.runtime.MovingAddress;
@@ -45,6 +46,9 @@ final class VirtualIp implements AutoCloseable {
                     text -> new BrokerLog().warn(text, null));
         } else {
             address = null;
+        }
+        if (address != null) {
+            AbortiveClose.enable(broker.getBrokerOuterAPI().getRemotingClient());
         }
     }
 

@@ -112,6 +112,7 @@ public final class CompatibilityTable {
         FLOW_MONITOR(HA_CLIENT, "flowMonitor", type("store/ha/FlowMonitor")),
         SELECTOR(HA_CLIENT, "selector", "Ljava/nio/channels/Selector;"),
 
+        CLIENT_BOOTSTRAP("remoting/netty/NettyRemotingClient", "bootstrap", "Lio/netty/bootstrap/Bootstrap;"),
         TIMER_WRITE_TIME(TIMER, "currWriteTimeMs", "J"),
         POPPED(POP_BUFFER, "buffer", CONCURRENT_MAP),
         POPPED_OFFSETS(POP_BUFFER, "commitOffsets", CONCURRENT_MAP),

@@ -6,8 +6,8 @@ namesrvAddr: {{ include "rocketmq.nameServers" .root }}
 enableControllerMode: true
 controllerAddr: {{ include "mqcontroller.addresses" .root.Subcharts.mqcontroller }}
 storePathRootDir: /var/lib/mqcontroller/store
-listenPort: 10911
-haListenPort: 10912
+listenPort: {{ .listenPort }}
+haListenPort: {{ add1 .listenPort }}
 probeListenPort: 10913
 masterService: {{ .name }}
 masterServiceAddress: {{ quote .address }}

@@ -1,6 +1,11 @@
 {{- range include "rocketmq.groups" . | fromYaml }}
 {{- $_ := merge . (dict "port" 10911 "usesApi" true "signs" true) }}
 {{- $_ = set . "root" $ }}
+{{- /*
+Each group listens on its own ports. Until a new master is elected, the EndpointSlice keeps the address of the last one. If a broker
+of another group got that address and accepted the connections, its clients would stay with the wrong store.
+*/}}
+{{- $_ = set . "listenPort" (add 11000 (mul 4 (mod (printf "%s/%s" $.Release.Namespace .name | adler32sum | int64) 4999))) }}
 {{- $_ = set . "configuration" (include "rocketmq.brokerConf" . | trim) }}
 ---
 apiVersion: v1
@@ -20,7 +25,7 @@ kind: EndpointSlice
     endpointslice.kubernetes.io/managed-by: mqcontroller-agent
 addressType: IPv4
 ports:
-  - {name: broker, port: 10911, protocol: TCP}
+  - {name: broker, port: {{ .listenPort }}, protocol: TCP}
 ---
 {{ include "rocketmq.role" . }}
 rules:
@@ -47,8 +52,8 @@ rules:
             {{- end }}
             {{- end }}
           ports:
-            - {name: broker, containerPort: 10911}
-            - {name: replication, containerPort: 10912}
+            - {name: broker, containerPort: {{ .listenPort }}}
+            - {name: replication, containerPort: {{ add1 .listenPort }}}
             - {name: probes, containerPort: 10913}
             - {name: metrics, containerPort: 5557}
           # A day, because a restart would begin the store's recovery again.

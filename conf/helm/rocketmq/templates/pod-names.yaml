@@ -1,4 +1,4 @@
-# Gives the Pods of the StatefulSets their DNS names, for mqadmin -b.
+# Gives the Pods of the StatefulSets their DNS names.
 apiVersion: v1
 kind: Service
 {{ include "rocketmq.metadata" (dict "root" $ "name" (printf "%s-pods" .Release.Name) "component" "pods") }}

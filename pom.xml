@@ -259,9 +259,20 @@
       </properties>
     </profile>
     <profile>
-      <!-- An image for containers beside the archive. -->
+      <!-- The container images beside the archive. -->
       <id>image</id>
       <modules><module>archive/image</module></modules>
+    </profile>
+    <profile>
+      <!-- Only the tests on a Kubernetes cluster, which they start themselves. -->
+      <id>kubernetes</id>
+      <modules><module>archive/image</module></modules>
+      <properties>
+        <it.includes>None</it.includes>
+        <it.forks>1</it.forks>
+        <it.networkIncludes>*OnKubernetes</it.networkIncludes>
+        <test.tags>kubernetes</test.tags>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -18,6 +18,8 @@
     <it.release>5.5.1</it.release>
     <!-- True: leave out the tests that need root and network namespaces. -->
     <it.skipNetwork>false</it.skipNetwork>
+    <!-- The directory whose bin/java gives those tests their network. -->
+    <it.network>network</it.network>
     <!-- True: leave out the tests that need strace and the permission to trace processes. -->
     <it.skipStrace>false</it.skipStrace>
     <!-- How long clients whose history is checked go on, at least; each round of faults takes about 15 s. -->
@@ -115,6 +117,20 @@
       </dependencies>
     </profile>
     <profile>
+      <id>kubernetes</id>
+      <properties><it.network>kubernetes</it.network></properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-image</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-grpc-driver</artifactId><version>${project.version}</version>
+          <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>4.3.2</id>
       <activation><property><name>it.ways</name></property></activation>
       <dependencies>
@@ -195,7 +211,7 @@
               <skipITs>${it.skipNetwork}</skipITs>
               <groups>network</groups>
               <includes combine.self="override"><include>${it.networkIncludes}</include></includes>
-              <jvm>${project.basedir}/src/test/network/bin/java</jvm>
+              <jvm>${project.basedir}/src/test/${it.network}/bin/java</jvm>
               <environmentVariables>
                 <IT_JAVA_HOME>${java.home}</IT_JAVA_HOME>
               </environmentVariables>

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
+import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
@@ -40,10 +42,14 @@ public final class GrpcDriver {
     private long sent;
 
     private GrpcDriver(String endpoints, String topic, long pauseMs) {
-        configuration = ClientConfiguration.newBuilder()
-                .setEndpoints(endpoints)
-                .enableSsl(false)
-                .build();
+        ClientConfigurationBuilder builder =
+                ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(Boolean.getBoolean("tls.enable"));
+        String user = System.getProperty("it.user");
+        if (user != null) {
+            builder.setCredentialProvider(
+                    new StaticSessionCredentialsProvider(user, System.getProperty("it.password")));
+        }
+        configuration = builder.build();
         this.topic = topic;
         this.pauseMs = pauseMs;
     }

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.driver.read;
 
+import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -44,7 +45,8 @@ public final class ConsumeCommand {
     }
 
     private static DefaultMQPushConsumer consumer(String[] args) throws MQClientException {
-        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(args[2]);
+        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(Credentials.hook());
+        consumer.setConsumerGroup(args[2]);
         consumer.setNamesrvAddr(args[0]);
         consumer.setInstanceName(args[2]);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.driver.read;
 
+import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.util.Set;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
@@ -23,7 +24,7 @@ public final class ReadCommand {
     private static final long PULL_TIMEOUT_MS = 3_000;
     private static final long RETRY_MS = 200;
 
-    private final DefaultMQPullConsumer consumer = new DefaultMQPullConsumer("reader");
+    private final DefaultMQPullConsumer consumer = new DefaultMQPullConsumer("reader", Credentials.hook());
     private final long deadlineMs;
     private int count;
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.driver.send;
 
+import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,7 +46,7 @@ public final class ProduceCommand {
     }
 
     private static DefaultMQProducer ordinaryProducer(String nameServer, String name) {
-        DefaultMQProducer producer = new DefaultMQProducer("producer-" + name);
+        DefaultMQProducer producer = new DefaultMQProducer("producer-" + name, Credentials.hook());
         producer.setNamesrvAddr(nameServer);
         producer.setInstanceName(name);
         return producer;

@@ -1,0 +1,2 @@
+/** Authenticates the clients. */
+package io.mqcontroller.it.driver.auth;

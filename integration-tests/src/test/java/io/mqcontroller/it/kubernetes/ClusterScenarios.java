@@ -1,0 +1,215 @@
+package io.mqcontroller.it.kubernetes;
+
+import static io.mqcontroller.it.kubernetes.HelmRelease.UPGRADE;
+import static io.mqcontroller.it.kubernetes.HelmRelease.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
+import io.mqcontroller.it.process.ManagedProcess;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the events that every release must survive, one after the other under the same clients, and reports their pauses. */
+@Tag("network")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ClusterScenarios {
+    static final String POD_LOGS = "\"$IT_KUBERNETES\"/cluster/node*/kept-logs";
+
+    final Shell shell;
+    final HelmRelease release;
+    final List<Application> applications = new ArrayList<>();
+    private final String variant;
+
+    ClusterScenarios(String variant) {
+        this.variant = variant;
+        shell = new Shell(variant);
+        release = new HelmRelease(shell, variant);
+    }
+
+    final void startApplications(String nameServer, ClientHost... hosts) {
+        for (ClientHost host : hosts) {
+            createTopic(host.name());
+            applications.add(new Application(host, nameServer));
+        }
+        applications.forEach(Application::awaitProgress);
+    }
+
+    private void createTopic(String topic) {
+        assertContains(
+                "success",
+                release.mqadmin("updateTopic -c DefaultCluster -r 4 -w 4 -a +message.type=NORMAL -t " + topic));
+    }
+
+    @AfterAll
+    final void nothingAcknowledgedIsLost() {
+        try (release) {
+            applications.forEach(Application::close);
+            applications.forEach(Application::assertNothingLost);
+        }
+    }
+
+    @Test
+    @Order(1)
+    final void helmTestPasses() {
+        assertContains("mq-round-trip", shell.run("helm test mq"));
+    }
+
+    @Test
+    @Order(2)
+    final void deletingTheMastersPodFailsNoSend() {
+        planned(
+                "delete-pod",
+                () -> failOver("kubectl delete pod " + release.master().name()));
+    }
+
+    @Test
+    @Order(3)
+    final void aKilledBrokerRestartsInsideItsContainer() {
+        Pod master = release.master();
+        measure("kill-broker", () -> failOver(signal(master, "KILL")));
+        assertEquals(master, release.pod(master.name()));
+        assertContains(
+                "master is " + release.master().ip(),
+                shell.run("kubectl exec " + master.name()
+                        + " -- cat /var/lib/mqcontroller/logs/rocketmqlogs/companion.log"));
+        // No exited companion is left as a zombie.
+        assertEquals(
+                "",
+                shell.fail(
+                        "kubectl exec " + master.name() + " -- sh -c 'grep zombie /proc/[0-9]*/status' 2> /dev/null"));
+    }
+
+    @Test
+    @Order(4)
+    final void aForceDeletedMasterIsReplaced() {
+        measure(
+                "force-delete-pod",
+                () -> failOver("kubectl delete pod --force --grace-period=0 "
+                        + release.master().name()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Order(5)
+    final void aMasterOnAPartitionedNodeIsReplacedAndNeverTakesTheServiceBack(boolean withLeader) {
+        Pod master = release.master();
+        Pod successor = release.slave();
+        release.leadFrom(withLeader ? master.node() : successor.node());
+        measure("partition-node" + (withLeader ? "-with-leader" : ""), () -> {
+            try {
+                // The node keeps its carrier, so it learns nothing from its own interface.
+                failOver("ip link set " + master.node() + " nomaster");
+                assertAbandonsItsRegistration(master);
+                applications.forEach(Application::awaitProgress);
+            } finally {
+                shell.run("ip link set " + master.node() + " master hub");
+            }
+        });
+        assertEquals(successor.name(), release.master().name());
+    }
+
+    /** A closed socket that still had the request would deliver it later, and the name server would drop the shared address. */
+    private void assertAbandonsItsRegistration(Pod partitioned) {
+        String pid = shell.run("{ grep -lszxF MQBROKER_brokerIP1=" + partitioned.ip()
+                + " /proc/[0-9]*/environ || true; } | cut -d/ -f3 | sed -n 1p");
+        String unsent = "nsenter --net --target " + pid + " ss -Htn dport = :9876 | awk '$3 > 1'";
+        await("a registration is stuck").until(() -> shell.run(unsent).contains("ESTAB"));
+        assertEquals("", await("it times out").until(() -> shell.run(unsent), sockets -> !sockets.contains("ESTAB")));
+    }
+
+    @Test
+    @Order(6)
+    final void anUpgradeRestartsEverythingWithOneSwitchoverAndFailsNoSend() {
+        List<Pod> before = release.pods();
+        int epoch = release.masterEpoch();
+        planned("upgrade", () -> shell.run(UPGRADE + "--set global.rocketmq.restartedAt=once"));
+        before.forEach(pod -> assertNotEquals(pod.uid(), release.pod(pod.name()).uid(), pod.name()));
+        assertEquals(epoch + 1, release.masterEpoch());
+        // No stopping slave stayed connected, and so delayed sends, while its store dropped their messages.
+        assertEquals("", shell.fail("grep -r 'master pushed offset not equal' " + POD_LOGS));
+    }
+
+    @Test
+    @Order(7)
+    final void drainingEachNodeFailsNoSend() {
+        planned("drain", () -> List.of("node1", "node2", "node3").forEach(this::drain));
+    }
+
+    /** Does not wait for the previous node's Pods to return: the disruption budgets must do that. */
+    private void drain(String node) {
+        try {
+            shell.run("kubectl drain --delete-emptydir-data --timeout=5m " + node);
+        } finally {
+            shell.run("kubectl uncordon " + node);
+        }
+    }
+
+    @Test
+    @Order(8)
+    final void theClusterRecoversWhenAllPodsAreDeletedAtOnce() {
+        List<Pod> before = release.pods();
+        measure("delete-all-pods", () -> release.deleteAllPods("--now"));
+        before.forEach(pod -> assertNotEquals(pod.ip(), release.pod(pod.name()).ip(), pod.name()));
+    }
+
+    /** Adds the proxy, which must restart nothing, and uses it from this host. */
+    final void sendAndConsumeByGrpc(ClientHost host) {
+        List<Pod> before = release.pods();
+        createTopic("grpc");
+        shell.run(UPGRADE + "--set proxy.enabled=true");
+        shell.run("kubectl rollout status deployment/mq-proxy --timeout=2m");
+        try (ManagedProcess client = host.grpcClient(release.host("proxy") + ":8081 grpc 200")) {
+            await("a gRPC client receives its message")
+                    .failFast(() -> assertTrue(client.isRunning(), () -> client.tail(40)))
+                    .untilAsserted(() -> assertContains("RECV ", client.tail(40)));
+            client.endInput(60);
+        }
+        assertEquals(before, release.pods());
+    }
+
+    /** The command that signals the broker's process in its container. */
+    static String signal(Pod pod, String signal) {
+        return "kubectl exec " + pod.name() + " -- sh -c 'kill -" + signal
+                + " $(grep -l \"[A]gentBrokerMain\" /proc/[0-9]*/cmdline | cut -d/ -f3)'";
+    }
+
+    final void failOver(String command) {
+        int epoch = release.masterEpoch();
+        shell.run(command);
+        await("the Service has a new master").until(() -> release.masterEpoch() > epoch);
+    }
+
+    final void planned(String name, Runnable event) {
+        long sinceMs = System.currentTimeMillis();
+        measure(name, event);
+        applications.forEach(application -> assertEquals(List.of(), application.failedSince(sinceMs)));
+    }
+
+    /** The figures cover the time until every Pod is ready again. */
+    final void measure(String name, Runnable event) {
+        long sinceMs = System.currentTimeMillis();
+        event.run();
+        release.awaitReady();
+        applications.forEach(Application::awaitProgress);
+        long seconds = (System.currentTimeMillis() - sinceMs) / 1_000;
+        applications.forEach(application -> Report.line("kubernetes " + variant + " " + name + " "
+                + application.figuresSince(sinceMs) + " took=" + seconds + "s"));
+    }
+
+    static void assertContains(String expected, String text) {
+        assertTrue(text.contains(expected), () -> "expected \"" + expected + "\" in:\n" + text);
+    }
+}

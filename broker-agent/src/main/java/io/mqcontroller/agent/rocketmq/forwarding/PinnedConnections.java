@@ -59,7 +59,14 @@ public final class PinnedConnections implements RequestPipeline {
             later(channel, CHECK_PERIOD_MS, () -> check(channel, master));
         } else {
             channel.config().setAutoRead(false);
-            later(channel, DRAIN_MS, channel::close);
+            later(channel, DRAIN_MS, () -> closeSocket(channel));
+        }
+    }
+
+    /** Skips the handlers: RocketMQ's TLS can wait 3 s for its last write, by when the client's send has timed out. */
+    private static void closeSocket(Channel channel) {
+        if (channel.isActive()) {
+            channel.pipeline().firstContext().close();
         }
     }
 

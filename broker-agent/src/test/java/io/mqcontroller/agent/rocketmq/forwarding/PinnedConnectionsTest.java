@@ -3,7 +3,10 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -27,6 +30,17 @@ class PinnedConnectionsTest {
         assertFalse(channel.config().isAutoRead());
         assertTrue(channel.isOpen());
         passChecks(1);
+        assertFalse(channel.isOpen());
+    }
+
+    @Test
+    void noHandlerCanDelayTheClose() {
+        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void close(ChannelHandlerContext ctx, ChannelPromise promise) {}
+        });
+        receive(RequestCode.SEND_MESSAGE_V2);
+        passChecks(2);
         assertFalse(channel.isOpen());
     }
 

@@ -94,9 +94,10 @@ final class HelmRelease implements AutoCloseable {
                 .filter(pod -> pod.node().equals(node) && pod.name().startsWith("mq-mqcontroller-"))
                 .findFirst()
                 .orElseThrow();
-        // A controller that has just returned from a partition may not be reconnected yet.
-        await("the leadership moves")
-                .untilAsserted(() -> mqctl("node transfer " + controller.name().replace("mq-mqcontroller-", "n")));
+        String metrics = shell.run("curl --silent --fail http://" + controller.ip() + ":9880/metrics");
+        if (metrics.lines().noneMatch(line -> line.matches("mqcontroller_is_leader\\S* 1.*"))) {
+            mqctl("node transfer " + controller.name().replace("mq-mqcontroller-", "n"));
+        }
     }
 
     int masterEpoch() {

@@ -28,6 +28,18 @@
     <fileSet>
       <directory>${project.basedir}/../conf</directory>
       <outputDirectory>conf</outputDirectory>
+      <!-- Links, which not every unpacker restores. The archive has copies of their targets. -->
+      <excludes><exclude>helm/rocketmq/charts/**</exclude><exclude>helm/rocketmq/files/**</exclude></excludes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../conf/helm</directory>
+      <outputDirectory>conf/helm/rocketmq/charts</outputDirectory>
+      <includes><include>mqcontroller/**</include></includes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../conf/prometheus</directory>
+      <outputDirectory>conf/helm/rocketmq/files</outputDirectory>
+      <includes><include>rules.yml</include></includes>
     </fileSet>
     <fileSet>
       <!-- Made by the build from the command line itself: its manual, and its completion for bash and zsh. -->

@@ -8,5 +8,5 @@ appVersion: "0.3.0"
 kubeVersion: ">=1.27.0-0"
 keywords: [rocketmq, broker, controller]
 dependencies:
-  # charts/mqcontroller is a link to the chart beside this one.
+  # charts/mqcontroller is the chart beside this one.
   - {name: mqcontroller, version: 0.3.0}

@@ -200,7 +200,9 @@ public final class CompatibilityTable {
                             ROCKETMQ + "store/ha/HAConnection",
                             "start shutdown close getSocketChannel getCurrentState getClientAddress",
                             "getTransferredByteInSecond getTransferFromWhere getSlaveAckOffset"),
-                    overrides(ROCKETMQ + HA_CLIENT, "init connectMaster changeCurrentState run wakeup waitForRunning"),
+                    overrides(
+                            ROCKETMQ + HA_CLIENT,
+                            "init connectMaster changeCurrentState run shutdown wakeup waitForRunning"),
                     overrides(ROCKETMQ + "store/ha/autoswitch/EpochFileCache", "appendEntry"),
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
                     overrides(ROCKETMQ + STORE_CONFIG, "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently"),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
@@ -60,6 +61,15 @@ public abstract class WakeableHaClient extends AutoSwitchHAClient {
                 Thread.interrupted();
             }
         }
+    }
+
+    /** Ends the thread first: it starts the flow monitor, and RocketMQ's stop of a service that is just starting throws. */
+    @Override
+    public void shutdown() {
+        // Only this state ends the reading of a socket that never runs empty.
+        changeCurrentState(HAConnectionState.SHUTDOWN);
+        shutdown(false);
+        super.shutdown();
     }
 
     /** RocketMQ also calls this when it has marked the thread as stopped. */

@@ -220,6 +220,7 @@ class AgentHaClient extends WakeableHaClient {
         while (!isStopped()) {
             try {
                 super.run();
+                return;
             } catch (InternalError noRoom) {
                 LOG.warn("agent: the commit log could not be read or written; restarting replication", noRoom);
                 closeMasterAndWait();

@@ -116,9 +116,11 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
 
         @Override
         protected HAConnection createConnection(SocketChannel channel) throws IOException {
-            return admission.isEnforced()
-                    ? new UnadmittedConnection(channel, () -> pending.add(channel, admission))
-                    : FrameJoiner.addTo(new AutoSwitchHAConnection(ConfirmedHaService.this, channel, epochs));
+            if (admission.isEnforced()) {
+                return new UnadmittedConnection(channel, () -> pending.add(channel, admission));
+            }
+            HAConnection connection = new AutoSwitchHAConnection(ConfirmedHaService.this, channel, epochs);
+            return new UnadmittedConnection(channel, () -> serve(connection));
         }
     }
 
@@ -130,8 +132,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
-        HAConnection connection = FrameJoiner.addTo(new AdmittedConnection(this, channel, epochs, handshake));
-        // RocketMQ holds this lock while it ends all connections, which must not miss one that is starting.
+        serve(new AdmittedConnection(this, channel, epochs, handshake));
+    }
+
+    private void serve(HAConnection connection) {
+        FrameJoiner.addTo(connection);
+        // RocketMQ holds this lock while it ends all connections. It would miss one that is starting, or throw.
         synchronized (connectionList) {
             super.addConnection(connection);
             connection.start();

@@ -29,9 +29,8 @@ final class FrameJoiner extends HAWriter {
     }
 
     /** Before the connection is started. */
-    static HAConnection addTo(HAConnection connection) {
+    static void addTo(HAConnection connection) {
         StoreInternals.replaceWriter(connection, FrameJoiner::new);
-        return connection;
     }
 
     @Override

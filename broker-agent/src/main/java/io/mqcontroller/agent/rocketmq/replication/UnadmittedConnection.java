@@ -4,16 +4,16 @@ import java.nio.channels.SocketChannel;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 
-/** Hands a new socket from RocketMQ's accepting thread to admission. It replicates nothing, and is never listed as a connection. */
-record UnadmittedConnection(SocketChannel channel, Runnable beginAdmission) implements HAConnection {
+/** Hands a new socket from RocketMQ's accepting thread to the agent. It replicates nothing, and is never listed as a connection. */
+record UnadmittedConnection(SocketChannel channel, Runnable takeOver) implements HAConnection {
     @Override
     public void start() {
-        beginAdmission.run();
+        takeOver.run();
     }
 
     @Override
     public void shutdown() {
-        // Admission owns the socket.
+        // The agent owns the socket.
     }
 
     @Override

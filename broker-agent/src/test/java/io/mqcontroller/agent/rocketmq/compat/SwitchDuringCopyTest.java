@@ -61,7 +61,7 @@ class SwitchDuringCopyTest {
 
             @Override
             public void changeCurrentState(HAConnectionState state) {
-                if (state == HAConnectionState.SHUTDOWN) {
+                if (state == HAConnectionState.SHUTDOWN && !isStopped()) {
                     config.hold();
                     master.sendHeartbeat();
                 }

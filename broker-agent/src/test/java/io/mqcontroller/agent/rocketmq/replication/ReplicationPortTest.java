@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +79,30 @@ class ReplicationPortTest extends StoreScenario {
         second.follow(older, 2);
         second.awaitAllOf(older);
         second.assertSameAs(older);
+    }
+
+    /** Each role switch ends all connections, and slaves connect at any time. */
+    @Test
+    void endsConnectionsThatAreJustStarting() throws Exception {
+        StoreReplica master = replica(1, "");
+        master.lead(1, Set.of(1L));
+        FutureTask<Void> slaves = new FutureTask<>(() -> {
+            for (int i = 0; i < 200; i++) {
+                try (Socket slave = connect(master)) {
+                    slave.setSoTimeout(60_000);
+                    assertEquals(-1, slave.getInputStream().read());
+                }
+            }
+            return null;
+        });
+
+        new Thread(slaves).start();
+        while (!slaves.isDone()) {
+            master.replication().destroyConnections();
+        }
+
+        slaves.get();
+        assertEquals(List.of(), connectedTo(master));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogPreloader;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
@@ -57,6 +58,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private final PendingWrites writes = new PendingWrites(
             this::replicaOffsets,
             () -> getDefaultMessageStore().getMessageStoreConfig().getSlaveTimeout());
+    private final LogPreloader preloader = new LogPreloader(
+            () -> getDefaultMessageStore().getCommitLog().getMappedFileQueue().getLastMappedFile());
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
 
@@ -94,6 +97,9 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     @Override
     public void start() throws Exception {
         DispatcherLoop.takeOver(getDefaultMessageStore());
+        if (getDefaultMessageStore().isSyncDiskFlush()) {
+            preloader.start();
+        }
         super.start();
     }
 
@@ -269,6 +275,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         ReplicatedQueues.of(getDefaultMessageStore()).close();
         super.shutdown();
         pending.close();
+        preloader.close();
         DispatcherStop.atConfirmOffset(getDefaultMessageStore());
     }
 

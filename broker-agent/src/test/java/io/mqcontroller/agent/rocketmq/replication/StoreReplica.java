@@ -93,7 +93,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     /** Changes the configuration for every later start. */
-    StoreReplica with(Consumer<AgentStoreConfig> changes) {
+    public StoreReplica with(Consumer<AgentStoreConfig> changes) {
         settings = changes;
         return this;
     }

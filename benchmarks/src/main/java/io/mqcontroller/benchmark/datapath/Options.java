@@ -28,7 +28,7 @@ final class Options {
             names = "--warm-up",
             paramLabel = "SECONDS",
             description = "Load on each new group before its samples: ${DEFAULT-VALUE}.")
-    int warmUpSeconds = 30;
+    int warmUpSeconds = 60;
 
     @Option(
             names = "--promotion-seconds",

@@ -9,6 +9,8 @@ import java.util.Map;
 /** Warms up one group per side, and then measures rows on them in alternating samples. */
 final class SteadyRows {
     private static final int WARM_UP_INTERVAL_SECONDS = 10;
+    private static final int WARM_JIT_PERCENT = 10;
+    private static final int MAX_DISCARDED_SAMPLES = 10;
     private static final long PROBE_MS = 300;
 
     private final List<Group> groups;
@@ -68,8 +70,7 @@ final class SteadyRows {
                 sampler.fill(group, workload, workload.queues());
             }
             group.awaitReplicated();
-            // Each row takes branches that the JIT has not seen, and the first consumer runs entirely cold code.
-            sampler.settledSample(group, workload, options.seconds * (row == Row.CONSUMER ? 4 : 1));
+            awaitCompiled(group, workload);
         }
         allAck = row.allAck();
         for (int round = 1; round <= options.rounds; round++) {
@@ -77,6 +78,16 @@ final class SteadyRows {
                 report.add(row, round, group.side(), sampler.settledSample(group, workload, options.seconds));
             }
         }
+    }
+
+    /** Each row takes branches that the JIT has not seen, and the first consumer runs entirely cold code. */
+    private void awaitCompiled(Group group, Workload workload) throws IOException, InterruptedException {
+        for (int i = 0; i < MAX_DISCARDED_SAMPLES; i++) {
+            if (sampler.settledSample(group, workload, options.seconds).get(Metric.JIT_SHARE) < WARM_JIT_PERCENT) {
+                return;
+            }
+        }
+        Report.progress(group.side() + ": the JIT is still busy; raise --warm-up or --seconds");
     }
 
     /** Proves that the running master follows the new rule: only without all-ack does it acknowledge while its slave is frozen. */

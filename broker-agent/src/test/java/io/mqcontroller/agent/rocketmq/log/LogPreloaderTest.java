@@ -5,6 +5,7 @@ import static io.mqcontroller.agent.rocketmq.log.LogPreloader.BULK_BYTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 class LogPreloaderTest extends StoreScenario {
     private static final int FILE_BYTES = 4 * AHEAD_BYTES + 100;
     private static final int LARGEST_PAGE_BYTES = 64 << 10;
+    private static final Path IO_COUNTERS = Path.of("/proc/thread-self/io");
 
     private MappedFile file;
     private final LogPreloader preloader = new LogPreloader(() -> file);
@@ -52,6 +54,7 @@ class LogPreloaderTest extends StoreScenario {
     /** Can fail only on a file system with large folios. */
     @Test
     void aSmallAppendDirtiesOnePageEvenAfterTheKernelHasBegunToReadAhead() throws IOException {
+        assumeTrue(Files.isReadable(IO_COUNTERS), "the kernel has no I/O accounting");
         openFile(0);
         while (file.getWrotePosition() < 2 * AHEAD_BYTES) {
             assertTrue(file.appendMessage(new byte[BULK_BYTES]));
@@ -105,7 +108,7 @@ class LogPreloaderTest extends StoreScenario {
 
     private static long dirtiedBytes() throws IOException {
         Properties counters = new Properties();
-        try (Reader reader = Files.newBufferedReader(Path.of("/proc/thread-self/io"))) {
+        try (Reader reader = Files.newBufferedReader(IO_COUNTERS)) {
             counters.load(reader);
         }
         return Long.parseLong(counters.getProperty("write_bytes"));

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /** A controller, a name server and two brokers start with the files of {@code mqctl security init}, and with no other security setting. */
 class SecuredStartIT {
     private static final String RELEASE = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
+    private static final Duration WITHIN = Duration.ofSeconds(120 * Long.getLong("it.patience", 1));
     private static final String SMALL = "-Xms64m -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
     private final Path folder = Folders.temporary("secured-start");
@@ -91,10 +92,18 @@ class SecuredStartIT {
         Path tools =
                 Files.createDirectories(folder.resolve("home-mqadmin/conf")).resolve("tools.yml");
         Files.copy(files.resolve("operator-admin/tools.yml"), tools);
-        String sent = admin.withTls(files.resolve("operator-admin/tls.properties"))
-                .run("sendMessage", "-t", "secured", "-p", "hello");
+        String sent = send(admin.withTls(files.resolve("operator-admin/tls.properties")));
         assertTrue(sent.contains("SEND_OK"), sent);
         assertFalse(slave.hasLogged("rejects this broker's"), slave::describe);
+    }
+
+    /** Retries only a timeout: mqadmin allows a fixed 3 s for the send and its TLS handshakes, in a JVM that has just started. */
+    private static String send(AdminTool admin) {
+        return Awaitility.await("mqadmin's send does not time out")
+                .atMost(WITHIN)
+                .until(
+                        () -> admin.run("sendMessage", "-t", "secured", "-p", "hello"),
+                        output -> !output.contains("call timeout"));
     }
 
     private void writeFiles() {
@@ -177,7 +186,7 @@ class SecuredStartIT {
     private void await(String what, Callable<Boolean> condition) {
         try {
             Awaitility.await(what)
-                    .atMost(Duration.ofSeconds(120 * Long.getLong("it.patience", 1)))
+                    .atMost(WITHIN)
                     .pollInterval(Duration.ofMillis(200))
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(condition);

@@ -72,7 +72,10 @@ class SecurityIT {
             // The test itself is served again.
             Files.writeString(tlsFile, Files.readString(tlsFile).replace("enforcing", "permissive"));
             GroupView after = cluster.awaitAllInSync();
-            assertEquals(before.masterEpoch(), after.masterEpoch(), "no election that nobody asked for");
+            assertEquals(
+                    before.masterEpoch(),
+                    after.masterEpoch(),
+                    () -> "an unrequested election\n" + events(cluster) + cluster.describe());
             cluster.master().process().kill();
             cluster.awaitGroup(
                     "the slave takes over",
@@ -136,8 +139,13 @@ class SecurityIT {
         assertTrue(admin.run("updateControllerConfig", change).contains("CODE: " + Stranger.NO_PERMISSION));
         String done = admin.withTls().run("updateControllerConfig", change);
         assertFalse(done.contains("CODE: "), done);
-        OperatorCommand.Result events = tool.run("-c", own, "events");
+        OperatorCommand.Result events = events(cluster);
         assertTrue(events.output().contains("alice (signature)"), events.toString());
+    }
+
+    private OperatorCommand.Result events(TestCluster cluster) {
+        return new OperatorCommand(folder, cluster.controllers().awaitLeader().address())
+                .run("-c", cluster.folder().resolve("controllers/n0.conf").toString(), "events");
     }
 
     private Path makeCertificates(TestCluster cluster) {

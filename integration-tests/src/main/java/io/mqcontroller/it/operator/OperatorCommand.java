@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code bin/mqctl} as an operator runs it. */
 public final class OperatorCommand {
-    private static final long TIMEOUT_S = 60;
+    private static final long TIMEOUT_S = 60 * Long.getLong("it.patience", 1);
 
     private final Path folder;
     private final String endpoints;

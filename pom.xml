@@ -70,6 +70,8 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
 
     <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- Error Prone's findings are errors. Switched off are checks that
          - want what we don't: a use for each future of Netty's writes (FutureReturnValueIgnored), brackets around && beside ||
            (OperatorPrecedence), a sentence before each @param (MissingSummary), other imports, switches, lambdas and strings
@@ -78,8 +80,9 @@
          - found only what is meant: immutable states that are the same object (ReferenceEquality), enums as indexes and with
            lambdas (EnumOrdinal, ImmutableEnumChecker), arrays in records that are never compared (ArrayRecordComponent), words of
            a line without empty ones at the end (StringSplitter), literal addresses (AddressSelection);
-         - need a library of annotations (AnnotateFormatMethod). -->
-    <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF</error.prone>
+         - need a library of annotations (AnnotateFormatMethod).
+         NullAway checks only the classes and packages that are @NullMarked. -->
+    <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</error.prone>
   </properties>
 
   <dependencyManagement>
@@ -105,8 +108,13 @@
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
+
+  <dependencies>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+  </dependencies>
 
   <build>
     <pluginManagement>
@@ -143,6 +151,7 @@
             </compilerArgs>
             <annotationProcessorPaths>
               <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
             </annotationProcessorPaths>
           </configuration>
         </plugin>

@@ -12,6 +12,7 @@
   <description>Apache's gRPC clients behind a command line: one line for each message sent or received.</description>
 
   <dependencies>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client-java</artifactId><version>5.2.2</version></dependency>
   </dependencies>
 

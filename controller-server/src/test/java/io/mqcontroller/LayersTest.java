@@ -63,7 +63,7 @@ class LayersTest {
                 .resideInAnyPackage(PURE)
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", PURE[0], PURE[1])
+                .resideInAnyPackage("java..", "org.jspecify..", PURE[0], PURE[1])
                 .check(CLASSES);
     }
 

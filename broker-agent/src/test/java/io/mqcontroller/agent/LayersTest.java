@@ -34,7 +34,7 @@ class LayersTest {
                 .resideInAPackage(ROOT + "core..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", ROOT + "core..")
+                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..")
                 .check(CLASSES);
     }
 
@@ -67,7 +67,7 @@ class LayersTest {
                 .resideInAPackage(ROOT + "spi..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", ROOT + "core..", ROOT + "spi..")
+                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..", ROOT + "spi..")
                 .check(CLASSES);
         noClasses()
                 .that()
@@ -138,7 +138,7 @@ class LayersTest {
                 .resideInAPackage(ROOT + "linkage..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.objectweb.asm..", ROOT + "linkage..")
+                .resideInAnyPackage("java..", "org.jspecify..", "org.objectweb.asm..", ROOT + "linkage..")
                 .check(CLASSES);
     }
 
@@ -150,7 +150,7 @@ class LayersTest {
                 .resideInAPackage(ROOT + "store..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "io.mqcontroller.proto.config..", ROOT + "store..")
+                .resideInAnyPackage("java..", "org.jspecify..", "io.mqcontroller.proto.config..", ROOT + "store..")
                 .check(CLASSES);
     }
 

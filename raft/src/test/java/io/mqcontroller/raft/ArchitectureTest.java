@@ -32,6 +32,7 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "io.mqcontroller.raft.core..",
+                        "org.jspecify.annotations",
                         "java.lang",
                         "java.lang.invoke",
                         "java.lang.runtime",

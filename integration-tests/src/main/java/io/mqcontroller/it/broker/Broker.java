@@ -1,6 +1,7 @@
 package io.mqcontroller.it.broker;
 
 import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
@@ -30,6 +31,18 @@ public final class Broker implements AutoCloseable {
     /** What a broker logs every second, of no interest here. */
     private static final List<String> NOISE = List.of("PopReviveService", "[WATERMARK]");
 
+    /** Controller mode, with shortcuts that make tests quick. */
+    private static final Map<String, String> TEST_SETTINGS = Map.of(
+            "brokerClusterName", CLUSTER,
+            "brokerId", "-1",
+            "brokerRole", "SLAVE",
+            "enableControllerMode", "true",
+            "timerWheelEnable", "false",
+            "registerNameServerPeriod", "10000",
+            "diskMaxUsedSpaceRatio", "95",
+            // An unmodified broker keeps a core busy until its first flush, by default for 10 s.
+            "transactionMetricFlushInterval", "500");
+
     private String version;
     private final Host host;
     private final String name;
@@ -46,28 +59,30 @@ public final class Broker implements AutoCloseable {
      * @param keys what differs from the smallest configuration that works
      */
     public Broker(String version, Host host, String name, Path folder, Map<String, String> keys) {
+        this(version, host, name, folder, TEST_SETTINGS, keys);
+    }
+
+    /** A broker with {@code conf/broker-safe.conf}, in which only addresses, paths, a file size and these keys are changed. */
+    public static Broker recommended(String version, Host host, String name, Path folder, Map<String, String> keys) {
+        Map<String, String> shipped = Folders.readProperties(Checkout.root().resolve("conf/broker-safe.conf"));
+        return new Broker(version, host, name, folder, shipped, keys);
+    }
+
+    private Broker(
+            String version, Host host, String name, Path folder, Map<String, String> base, Map<String, String> keys) {
         this.version = version;
         this.host = host;
         this.name = name;
         this.folder = folder;
         // It opens the given port, the one two below and the one above.
         port = keys.containsKey("listenPort") ? Integer.parseInt(keys.get("listenPort")) : Ports.freeRow(4) + 2;
-        this.keys.put("brokerClusterName", CLUSTER);
-        this.keys.put("brokerId", "-1");
-        this.keys.put("brokerRole", "SLAVE");
-        this.keys.put("enableControllerMode", "true");
+        this.keys.putAll(base);
         this.keys.put("brokerIP1", host.address());
         this.keys.put("brokerIP2", host.address());
         this.keys.put("listenPort", Integer.toString(port));
         this.keys.put("storePathRootDir", store().toString());
         this.keys.put("storePathCommitLog", store().resolve("commitlog").toString());
         this.keys.put("mappedFileSizeCommitLog", "16777216");
-        this.keys.put("timerWheelEnable", "false");
-        this.keys.put("registerNameServerPeriod", "10000");
-        this.keys.put("diskMaxUsedSpaceRatio", "95");
-        // An unmodified broker keeps a core busy for so long at each start, 10 s by default, waiting for its first
-        // flush.
-        this.keys.put("transactionMetricFlushInterval", "500");
         this.keys.putAll(keys);
     }
 
@@ -105,8 +120,13 @@ public final class Broker implements AutoCloseable {
         return kind;
     }
 
+    /** Writes the file with which it starts. */
+    public Path writeConfiguration() {
+        return Folders.writeProperties(folder.resolve(name + ".conf"), keys);
+    }
+
     public void start() {
-        Path configuration = Folders.writeProperties(folder.resolve(name + ".conf"), keys);
+        Path configuration = writeConfiguration();
         process = ManagedProcess.start(
                 name,
                 folder,

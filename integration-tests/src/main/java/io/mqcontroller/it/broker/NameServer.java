@@ -17,6 +17,7 @@ public final class NameServer implements AutoCloseable {
     private final String address;
     private final Host host;
     private final Path folder;
+    private String jvmOptions = "-Xms64m -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
     private Optional<ManagedProcess> process = Optional.empty();
 
     /** Those in the processes of controllers. */
@@ -35,6 +36,11 @@ public final class NameServer implements AutoCloseable {
         restartAs(version);
     }
 
+    /** Adds an option of its JVM, from its next start on. */
+    public void addJvmOption(String option) {
+        jvmOptions += " " + option;
+    }
+
     /** Another release at the same address. */
     public void restartAs(String version) {
         close();
@@ -44,7 +50,7 @@ public final class NameServer implements AutoCloseable {
                 host.command(ApacheCommand.of(
                         version,
                         folder.resolve("home-namesrv"),
-                        "-Xms64m -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                        jvmOptions,
                         "namesrv.NamesrvStartup",
                         "-c",
                         configuration().toString())),

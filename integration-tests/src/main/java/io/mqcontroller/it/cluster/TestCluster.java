@@ -9,6 +9,7 @@ import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Placement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,6 +86,7 @@ public final class TestCluster implements AutoCloseable {
         private String version = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
         private int brokers = 2;
         private int agents = 0;
+        private boolean recommended;
         private Placement placement = Placement.LOCAL;
         private final Map<String, String> controllerKeys = new TreeMap<>();
         private final Map<String, String> brokerKeys = new TreeMap<>();
@@ -119,6 +121,12 @@ public final class TestCluster implements AutoCloseable {
         public Builder agents(int count) {
             agents = count;
             return this;
+        }
+
+        /** Three replicas with the agent and {@code conf/broker-safe.conf}, without the keys that make other tests quick. */
+        public Builder recommended() {
+            recommended = true;
+            return brokers(3).agents(3);
         }
 
         /** Where its processes run. */
@@ -202,7 +210,9 @@ public final class TestCluster implements AutoCloseable {
         Map<String, String> keys = new TreeMap<>();
         // How often an unmodified master looks whether a slave has caught up, 5 s by default: tests wait for that again
         // and again.
-        keys.put("checkSyncStateSetPeriod", "1000");
+        if (!builder.recommended) {
+            keys.put("checkSyncStateSetPeriod", "1000");
+        }
         keys.putAll(builder.brokerKeys);
         keys.put("brokerName", builder.group);
         keys.put("controllerAddr", controllers.addresses());
@@ -210,7 +220,10 @@ public final class TestCluster implements AutoCloseable {
         keys.putAll(moreKeys);
         // Hosts have these names, too.
         String name = (ownsServers ? "broker" : builder.group) + "-" + (brokers.size() + 1);
-        Broker broker = new Broker(builder.version, builder.placement.hostOf(name), name, folder, keys);
+        Host host = builder.placement.hostOf(name);
+        Broker broker = builder.recommended
+                ? Broker.recommended(builder.version, host, name, folder, keys)
+                : new Broker(builder.version, host, name, folder, keys);
         brokers.add(broker);
         return broker;
     }

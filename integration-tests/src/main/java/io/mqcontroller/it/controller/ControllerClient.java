@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 
 /** The requests of brokers and of {@code mqadmin}, over one connection to one controller. */
 public final class ControllerClient implements AutoCloseable {
@@ -40,7 +41,15 @@ public final class ControllerClient implements AutoCloseable {
 
     /** @param timeoutMs how long each call waits for its answer */
     public ControllerClient(String address, int timeoutMs) throws IOException {
-        remoting = new RemotingClient(address);
+        this(new RemotingClient(address), timeoutMs);
+    }
+
+    ControllerClient(String address, SocketFactory sockets) throws IOException {
+        this(new RemotingClient(address, sockets), TIMEOUT_MS);
+    }
+
+    private ControllerClient(RemotingClient remoting, int timeoutMs) {
+        this.remoting = remoting;
         this.timeoutMs = timeoutMs;
     }
 

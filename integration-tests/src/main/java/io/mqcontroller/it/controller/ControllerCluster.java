@@ -157,7 +157,7 @@ public final class ControllerCluster implements AutoCloseable {
         if (leader.isEmpty()) {
             return Optional.empty();
         }
-        try (ControllerClient client = new ControllerClient(leader.get().address())) {
+        try (ControllerClient client = leader.get().connect()) {
             return client.group(name);
         } catch (IOException notNow) {
             return Optional.empty();
@@ -166,7 +166,7 @@ public final class ControllerCluster implements AutoCloseable {
 
     /** A connection to the leader of now. */
     public ControllerClient connectToLeader() throws IOException {
-        return new ControllerClient(awaitLeader().address());
+        return awaitLeader().connect();
     }
 
     /** What the nodes say about themselves, and the ends of their logs. */

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
 /** One controller process, which keeps its ports and its store over restarts. */
 public final class ControllerNode implements AutoCloseable {
@@ -29,6 +31,7 @@ public final class ControllerNode implements AutoCloseable {
     private final int nameServerPort = Ports.free();
     private final Map<String, String> ownKeys = new TreeMap<>();
     private Product product = Product.underTest();
+    private Optional<SSLSocketFactory> tls = Optional.empty();
     private ManagedProcess process;
 
     public ControllerNode(ControllerKind kind, String id, Host host, Path folder) {
@@ -57,6 +60,17 @@ public final class ControllerNode implements AutoCloseable {
     /** Whose controller it is from its next start on, if it is one of ours. */
     public void use(Product newProduct) {
         product = newProduct;
+    }
+
+    /** Adds security settings from its next start on. The tests then connect with these sockets. */
+    public void secure(Map<String, String> keys, SSLSocketFactory sockets) {
+        ownKeys.putAll(keys);
+        tls = Optional.of(sockets);
+    }
+
+    /** Opens a connection, with TLS if the node is secured. */
+    public ControllerClient connect() throws IOException {
+        return tls.isPresent() ? new ControllerClient(address(), tls.get()) : new ControllerClient(address());
     }
 
     /** It gets another address, from its next start on. */
@@ -157,8 +171,11 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private HttpURLConnection get(String path) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection)
-                URI.create("http://" + host.at(httpPort) + path).toURL().openConnection();
+        HttpURLConnection connection =
+                (HttpURLConnection) URI.create((tls.isPresent() ? "https://" : "http://") + host.at(httpPort) + path)
+                        .toURL()
+                        .openConnection();
+        tls.ifPresent(sockets -> ((HttpsURLConnection) connection).setSSLSocketFactory(sockets));
         connection.setConnectTimeout(1_000);
         connection.setReadTimeout(2_000);
         connection.getResponseCode();
@@ -170,7 +187,7 @@ public final class ControllerNode implements AutoCloseable {
         if (!isRunning()) {
             return Optional.empty();
         }
-        try (ControllerClient client = new ControllerClient(address())) {
+        try (ControllerClient client = connect()) {
             return Optional.of(client.metadata());
         } catch (IOException notNow) {
             return Optional.empty();

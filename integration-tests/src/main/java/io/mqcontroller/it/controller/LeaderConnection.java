@@ -20,7 +20,7 @@ public final class LeaderConnection implements AutoCloseable {
                 if (leader.isEmpty()) {
                     return Optional.empty();
                 }
-                client = new ControllerClient(leader.get().address());
+                client = leader.get().connect();
             }
             Optional<GroupView> view = client.group(name);
             if (view.isEmpty()) {

@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import javax.net.SocketFactory;
 
 /**
  * A blocking client with one connection. Any thread may send, one may receive. It does not reconnect and does not repeat anything: what
@@ -16,19 +17,26 @@ import java.util.TreeMap;
 public final class RemotingClient implements AutoCloseable {
     private static final int MAX_FRAME_BYTES = 16 * 1024 * 1024;
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final DataInputStream in;
     private RemotingFrame.HeaderType headerType = RemotingFrame.HeaderType.JSON;
     private int lastOpaque;
 
     /** Connects, within two seconds. */
     public RemotingClient(String address) throws IOException {
+        this(address, SocketFactory.getDefault());
+    }
+
+    public RemotingClient(String address, SocketFactory sockets) throws IOException {
+        socket = sockets.createSocket();
         int colon = address.lastIndexOf(':');
         try {
             socket.connect(
                     new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
                     2_000);
             socket.setTcpNoDelay(true);
+            // Bounds a TLS handshake, which the first write starts.
+            socket.setSoTimeout(5_000);
             in = new DataInputStream(new java.io.BufferedInputStream(socket.getInputStream()));
         } catch (IOException e) {
             socket.close();

@@ -140,17 +140,16 @@ public final class Mqctl implements Runnable {
     }
 
     static int run(Session session, String... args) {
-        return commandLine(session)
-                .setExecutionExceptionHandler((failure, command, parsed) -> onFailure(failure, command, session))
-                .setParameterExceptionHandler((wrong, given) -> onWrongUsage(wrong, session))
-                .execute(args);
+        return commandLine(session).execute(args);
     }
 
     /** The whole tree of commands. */
     static CommandLine commandLine(Session session) {
         return commandsFirst(new CommandLine(new Mqctl(session), SessionCommand.factory(session)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setHelpFactory(CommandHelp::new);
+                .setHelpFactory(CommandHelp::new)
+                .setExecutionExceptionHandler((failure, command, parsed) -> onFailure(failure, command, session))
+                .setParameterExceptionHandler((wrong, given) -> onWrongUsage(wrong, session));
     }
 
     /** Has the help of all commands list what is below them before their options. */

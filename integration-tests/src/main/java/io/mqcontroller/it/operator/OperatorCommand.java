@@ -1,31 +1,42 @@
 package io.mqcontroller.it.operator;
 
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
-/** {@code bin/mqctl} as an operator runs it. */
+/** Runs {@code mqctl} commands: inside this JVM, or through {@code bin/mqctl} if another build is under test. */
 public final class OperatorCommand {
-    private static final long TIMEOUT_S = 60 * Long.getLong("it.patience", 1);
+    private static final long TIMEOUT_S = Patience.of(60).toSeconds();
 
     private final Path folder;
     private final String endpoints;
+    private final boolean launcher;
 
     /**
-     * @param folder for what it keeps in a home folder
+     * @param folder the home directory, and the base of relative paths in arguments
      * @param endpoints of the controllers to ask
      */
     public OperatorCommand(Path folder, String endpoints) {
-        this.folder = folder;
+        this(folder, endpoints, !Product.underTest().folder().equals(Checkout.root()));
+    }
+
+    private OperatorCommand(Path folder, String endpoints, boolean launcher) {
+        this.folder = folder.toAbsolutePath();
         this.endpoints = endpoints;
+        this.launcher = launcher;
+    }
+
+    /**
+     * Returns a copy that starts {@code bin/mqctl} for each command. Only a process has a working directory of its own, which matters
+     * for {@code roll --exec}, default file names, the brokers of {@code upgrade check}, and relative paths inside files.
+     */
+    public OperatorCommand throughLauncher() {
+        return new OperatorCommand(folder, endpoints, true);
     }
 
     /** What a command said, and how it ended. */
@@ -43,49 +54,19 @@ public final class OperatorCommand {
 
     /** Runs a long command to its end. */
     public Result runWithin(long timeoutS, String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Product.underTest().mqctl().toString());
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().put("HOME", folder.toString());
-        builder.environment().put("MQCTL_ENDPOINTS", endpoints);
-        // The first run of each home folder would have a second JVM beside it, which makes an archive of classes.
-        builder.environment()
-                .put(
-                        "MQCTL_CACHE",
-                        Checkout.root()
-                                .resolve("integration-tests/target/mqctl")
-                                .toString());
+        Map<String, String> environment = Map.of("HOME", folder.toString(), "MQCTL_ENDPOINTS", endpoints);
+        String command = "mqctl " + String.join(" ", arguments);
         try {
-            Process process = builder.start();
-            process.getOutputStream().close();
-            CompletableFuture<String> errors =
-                    CompletableFuture.supplyAsync(() -> text(process.errorReader(StandardCharsets.UTF_8)));
-            CompletableFuture<String> output =
-                    CompletableFuture.supplyAsync(() -> text(process.inputReader(StandardCharsets.UTF_8)));
-            if (!process.waitFor(timeoutS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new IllegalStateException(command + " did not end within " + timeoutS + " s");
-            }
-            return new Result(process.exitValue(), output.join(), errors.join());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot run " + command, e);
+            return launcher || !MqctlThread.isSupported()
+                    ? MqctlProcess.run(folder, environment, timeoutS, arguments)
+                    : MqctlThread.run(folder, environment, timeoutS, arguments);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException(command + " did not end within " + timeoutS + " s", e);
+        } catch (IOException | ExecutionException e) {
+            throw new IllegalStateException("cannot run " + command, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw new IllegalStateException(command + " was interrupted", e);
         }
-    }
-
-    private static String text(Reader reader) {
-        StringBuilder text = new StringBuilder();
-        char[] part = new char[4096];
-        try (reader) {
-            for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
-                text.append(part, 0, count);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text.toString();
     }
 }

@@ -3,6 +3,7 @@ package io.mqcontroller.it.scenario;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.GroupName;
@@ -21,7 +22,7 @@ import java.util.zip.CRC32C;
 /** Asks one controller, and has it change things: the protocol of tools, byte by byte. */
 final class MembersTool implements AutoCloseable {
     private static final int PREFACE = 0x4D514101;
-    private static final int TIMEOUT_MS = 20_000;
+    private static final int TIMEOUT_MS = (int) Patience.of(20).toMillis();
 
     private final Socket socket;
     private final DataInputStream in;

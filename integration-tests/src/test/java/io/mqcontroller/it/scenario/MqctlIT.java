@@ -11,6 +11,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
+import io.mqcontroller.it.process.Patience;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bin/mqctl} against three controllers, as an operator uses it. The last test leaves them broken. */
+/** {@code mqctl} against three controllers, as an operator uses it. The last test leaves them broken. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MqctlIT {
@@ -61,7 +62,7 @@ class MqctlIT {
     @Test
     @Order(1)
     void statusShowsAllControllersInOneTable() {
-        Result status = mqctl.run("status");
+        Result status = mqctl.throughLauncher().run("status");
         assertEquals(0, status.exitCode(), status::toString);
         assertEquals("", status.errors());
         assertTrue(status.output().startsWith("No group has registered yet\n\nID "), status::toString);
@@ -230,14 +231,14 @@ class MqctlIT {
         Result[] last = new Result[1];
         try {
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(60))
+                    .atMost(Patience.of(60))
                     .pollInterval(Duration.ofMillis(100))
                     .until(() -> {
                         last[0] = command.get();
                         return last[0].exitCode() == exitCode;
                     });
         } catch (ConditionTimeoutException late) {
-            throw new AssertionError("not exit code " + exitCode + " within 60 s, but " + last[0], late);
+            throw new AssertionError("not exit code " + exitCode + " in time, but " + last[0], late);
         }
     }
 }

@@ -227,16 +227,17 @@ class OperationsIT {
     /** The command only requests a restart and returns, so the roll has to find out when that has happened. */
     private void roll(String placeholder, List<String> targets, String option, Consumer<String> restart)
             throws Exception {
-        FutureTask<Result> roll = new FutureTask<>(() -> mqctl.runWithin(
-                LONG_S,
-                "roll",
-                "--exec",
-                "touch restart-" + placeholder,
-                option,
-                "--yes",
-                "--wait=4m",
-                "--timeout=30s",
-                "--state=roll"));
+        FutureTask<Result> roll = new FutureTask<>(() -> mqctl.throughLauncher()
+                .runWithin(
+                        LONG_S,
+                        "roll",
+                        "--exec",
+                        "touch restart-" + placeholder,
+                        option,
+                        "--yes",
+                        "--wait=4m",
+                        "--timeout=30s",
+                        "--state=roll"));
         new Thread(roll, "mqctl-roll").start();
         List<String> left = new ArrayList<>(targets);
         while (!left.isEmpty()) {

@@ -70,7 +70,7 @@ class SecuredStartIT {
                                 .filter(line -> line.contains("\"inSync\" : true"))
                                 .count()
                         == 2);
-        OperatorCommand.Result check = mqctl.run("-c", own, "security", "check");
+        OperatorCommand.Result check = mqctl.throughLauncher().run("-c", own, "security", "check");
         assertEquals(0, check.exitCode(), check::toString);
 
         Broker master = brokers.stream()
@@ -125,15 +125,16 @@ class SecuredStartIT {
                         Host.LOCAL.at(nameServerPort),
                         "allAckInSyncStateSet",
                         "true"));
-        OperatorCommand.Result init = mqctl.run(
-                "security",
-                "init",
-                "-c",
-                controllerConf.toString(),
-                "--broker",
-                brokerConf.toString(),
-                "--out",
-                files.toString());
+        OperatorCommand.Result init = mqctl.throughLauncher()
+                .run(
+                        "security",
+                        "init",
+                        "-c",
+                        controllerConf.toString(),
+                        "--broker",
+                        brokerConf.toString(),
+                        "--out",
+                        files.toString());
         assertEquals(0, init.exitCode(), init::toString);
     }
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.wire.tls.CertificateFolder;
+import io.mqcontroller.wire.tls.CertificateTemplate;
 import io.mqcontroller.wire.tls.CertifiedKey;
-import io.mqcontroller.wire.tls.Keytool;
 import io.mqcontroller.wire.tls.ToolTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,9 +47,9 @@ class ControllerTrustTest {
         Optional<CertifiedKey> ca = Optional.of(keyOf("ca"));
         SERVERS.put("controller", keyOf("controller-n0"));
         SERVERS.put("broker", keyOf("broker"));
-        SERVERS.put("self-signed", certificate("uri:mqcontroller://c/controller/n0", Optional.empty()));
-        SERVERS.put("other cluster", certificate("uri:mqcontroller://other/controller/n0", ca));
-        SERVERS.put("no role", certificate("dns:n0.example", ca));
+        SERVERS.put("self-signed", certificate("mqcontroller://c/controller/n0", Optional.empty()));
+        SERVERS.put("other cluster", certificate("mqcontroller://other/controller/n0", ca));
+        SERVERS.put("no role", certificate("n0.example", ca));
     }
 
     private static CertifiedKey keyOf(String holder) throws IOException {
@@ -58,7 +58,7 @@ class ControllerTrustTest {
     }
 
     private static CertifiedKey certificate(String name, Optional<CertifiedKey> ca) throws IOException {
-        return Keytool.make(new Keytool.Subject("n0", List.of(name), 30, false), ca);
+        return new CertificateTemplate("n0", List.of(name), 30, false).issue(ca);
     }
 
     /** RocketMQ keeps its settings in static fields. In test mode it ignores the others. */

@@ -1,8 +1,8 @@
 package io.mqcontroller.server.tls;
 
+import io.mqcontroller.wire.tls.CertificateTemplate;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
-import io.mqcontroller.wire.tls.Keytool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class OwnCertificate {
                         damaged.getMessage());
             }
         }
-        CertifiedKey made = Keytool.make(new Keytool.Subject(subject, List.of(), DAYS, false), Optional.empty());
+        CertifiedKey made = new CertificateTemplate(subject, List.of(), DAYS, false).issue(Optional.empty());
         try {
             keep(made, certificate, key);
             LOG.info("event=certificate_made file={} cause=\"tls.server.certPath is not set\"", certificate);

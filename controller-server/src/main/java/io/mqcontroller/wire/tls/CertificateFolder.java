@@ -4,7 +4,6 @@ import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.CertificateNames;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.proto.config.RoleUri;
-import io.mqcontroller.wire.tls.Keytool.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -61,7 +60,7 @@ public final class CertificateFolder {
             throw new IOException(
                     place + " already exists; \"mqctl cert renew\" creates new certificates with that CA");
         }
-        issuer = Keytool.make(new Subject("issuer of " + cluster, List.of(), ISSUER_DAYS, true), Optional.empty());
+        issuer = new CertificateTemplate("issuer of " + cluster, List.of(), ISSUER_DAYS, true).issue(Optional.empty());
         save(place, issuer);
     }
 
@@ -139,10 +138,10 @@ public final class CertificateFolder {
         for (Map.Entry<String, Holder> entry : holders.entrySet()) {
             Holder holder = entry.getValue();
             List<String> names = new ArrayList<>();
-            names.add("uri:" + holder.role());
-            holder.host().ifPresent(host -> names.add((isAddress(host) ? "ip:" : "dns:") + host));
+            names.add(holder.role().toString());
+            holder.host().ifPresent(names::add);
             Path place = folder.resolve(entry.getKey());
-            save(place, Keytool.make(new Subject(holder.role().name(), names, days, false), Optional.of(issuer)));
+            save(place, new CertificateTemplate(holder.role().name(), names, days, false).issue(Optional.of(issuer)));
             Files.writeString(
                     place.resolve(ISSUERS),
                     Certificates.write(List.of(issuer.chain().get(0))));
@@ -167,10 +166,6 @@ public final class CertificateFolder {
     /** Adds lines to the {@code tls.properties} of a holder. */
     public void addSettings(String directory, String... lines) throws IOException {
         Files.write(folder.resolve(directory).resolve(SETTINGS), List.of(lines), StandardOpenOption.APPEND);
-    }
-
-    private static boolean isAddress(String host) {
-        return host.indexOf(':') >= 0 || host.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     }
 
     /** The same file is right for RocketMQ's programs and for a controller. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * One block of a PEM file. Whatever stands between blocks is a remark, such as the text that {@code openssl} writes.
+ * Bouncy Castle's reader is no substitute: it silently skips blocks that are indented, follow a byte-order mark, or share a line.
  *
  * @param kind as in {@code -----BEGIN kind-----}
  * @param headers lines before the content, as old encrypted keys have them

@@ -1,6 +1,5 @@
 package io.mqcontroller.wire.tls;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -8,13 +7,14 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
  * Reads private keys in the forms in which programs write them: PKCS#8, with a password or without, and the older ones for RSA
@@ -22,9 +22,6 @@ import javax.crypto.spec.PBEKeySpec;
  */
 final class PrivateKeys {
     private static final String KIND = "PRIVATE KEY";
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTET_STRING = 0x04;
-    private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
 
     private PrivateKeys() {}
 
@@ -91,48 +88,9 @@ final class PrivateKeys {
     }
 
     /** Puts a key of an older form into PKCS#8, whose description of the algorithm the certificate has as well. */
-    private static byte[] wrapped(byte[] key, PublicKey fits) {
-        byte[] publicKey = fits.getEncoded();
-        int begin = contentAt(publicKey, 0);
-        int end = contentAt(publicKey, begin) + lengthAt(publicKey, begin);
-        ByteArrayOutputStream parts = new ByteArrayOutputStream();
-        parts.writeBytes(VERSION_0);
-        parts.writeBytes(Arrays.copyOfRange(publicKey, begin, end));
-        parts.writeBytes(element(OCTET_STRING, key));
-        return element(SEQUENCE, parts.toByteArray());
-    }
-
-    private static byte[] element(int tag, byte[] content) {
-        ByteArrayOutputStream element = new ByteArrayOutputStream();
-        element.write(tag);
-        if (content.length < 0x80) {
-            element.write(content.length);
-        } else if (content.length < 0x100) {
-            element.write(0x81);
-            element.write(content.length);
-        } else {
-            element.write(0x82);
-            element.write(content.length >>> 8);
-            element.write(content.length);
-        }
-        element.writeBytes(content);
-        return element.toByteArray();
-    }
-
-    private static int contentAt(byte[] der, int element) {
-        int length = der[element + 1] & 0xff;
-        return element + 2 + (length < 0x80 ? 0 : length - 0x80);
-    }
-
-    private static int lengthAt(byte[] der, int element) {
-        int length = der[element + 1] & 0xff;
-        if (length < 0x80) {
-            return length;
-        }
-        int sum = 0;
-        for (int i = element + 2; i < contentAt(der, element); i++) {
-            sum = sum << 8 | der[i] & 0xff;
-        }
-        return sum;
+    private static byte[] wrapped(byte[] key, PublicKey fits) throws IOException {
+        return new PrivateKeyInfo(
+                        SubjectPublicKeyInfo.getInstance(fits.getEncoded()).getAlgorithm(), key)
+                .getEncoded();
     }
 }

@@ -27,9 +27,9 @@ import io.mqcontroller.wire.remoting.Answer;
 import io.mqcontroller.wire.remoting.FrameReader;
 import io.mqcontroller.wire.remoting.FrameWriter;
 import io.mqcontroller.wire.remoting.HeaderType;
+import io.mqcontroller.wire.tls.CertificateTemplate;
 import io.mqcontroller.wire.tls.Certificates;
 import io.mqcontroller.wire.tls.CertifiedKey;
-import io.mqcontroller.wire.tls.Keytool;
 import io.mqcontroller.wire.tls.ToolTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -100,7 +100,7 @@ class SecuredClusterTest {
                 folder, "security", "init", "-c", conf, "--broker", broker, "--out", written, "--install-dir", files);
         assertEquals(0, init.exitCode(), init.text());
         Files.move(written, files);
-        selfSigned = Keytool.make(new Keytool.Subject("other", List.of(), 1, false), Optional.empty());
+        selfSigned = new CertificateTemplate("other", List.of(), 1, false).issue(Optional.empty());
         Files.writeString(folder.resolve("other-ca.pem"), Certificates.write(selfSigned.chain()));
         for (String id : List.of("n0", "n1")) {
             DAEMONS.add(ControllerDaemon.start(

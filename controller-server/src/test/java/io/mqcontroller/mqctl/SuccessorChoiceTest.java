@@ -32,13 +32,41 @@ class SuccessorChoiceTest {
         ctl.expect(0, "group switchover broker-a");
         group.getReplicasBuilder(2).setPriority(5);
         ctl.expect(0, "group switchover broker-a");
-        group.getReplicasBuilder(1).setDrained(true);
+        drainSecondReplica();
         ctl.expect(0, "group switchover broker-a");
         group.getReplicasBuilder(2).setConnectedToMaster(false);
         ctl.expect(4, "group switchover broker-a", "DRAINED: replica 2", "NOT_CONNECTED: replica 3");
         assertEquals(
                 List.of(3L, 2L, 3L),
                 changes.stream().map(change -> change.getSwitchOver().getTo()).toList());
+    }
+
+    @Test
+    void aDryRunRejectsADrainedTargetForTheSameReasonAsTheLeader() {
+        drainSecondReplica();
+        ctl.expect(4, "group switchover broker-a --to 2 --dry-run", "DRAINED: replica 2");
+        group.getReplicasBuilder(1)
+                .setAlive(false)
+                .setNotElectable("no heartbeat for 5 s")
+                .getNotElectableReasonBuilder()
+                .setCode("SILENT");
+        ctl.expect(4, "group switchover broker-a --to 2 --dry-run", "NOT_ELIGIBLE: replica 2");
+    }
+
+    @Test
+    void aDryRunOfADrainAcceptsAnUnmodifiedSuccessorAsTheLeaderDoes() {
+        drainSecondReplica();
+        group.getReplicasBuilder(2).setAgent(false);
+        ctl.expect(0, "drain --machine h1 --dry-run", "could switch over to [3]");
+    }
+
+    /** The leader also reports a drained replica as not electable; see {@code GroupInspection}. */
+    private void drainSecondReplica() {
+        group.getReplicasBuilder(1)
+                .setDrained(true)
+                .setNotElectable("it is being drained")
+                .getNotElectableReasonBuilder()
+                .setCode("DRAINED");
     }
 
     @Test

@@ -97,7 +97,6 @@ public final class GroupReports {
     static List<ReplicaDetails> heirs(GroupDetails group) {
         return group.getReplicasList().stream()
                 .filter(replica -> replica.getBrokerId() != group.getMaster()
-                        && replica.getAgent()
                         && replica.getAlive()
                         && !replica.getDrained()
                         && !replica.getLacksBacklog()

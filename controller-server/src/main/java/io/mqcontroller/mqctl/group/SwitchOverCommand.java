@@ -176,7 +176,8 @@ final class SwitchOverCommand extends SessionCommand {
             return Optional.of("NO_MASTER: the group has no master to switch over from; use \"mqctl group elect\"");
         } else if (!group.getSyncStateSetList().contains(replica.getBrokerId())) {
             return Optional.of("NOT_IN_SYNC: " + who + " is not in the SyncStateSet " + group.getSyncStateSetList());
-        } else if (!replica.getNotElectable().isEmpty()) {
+        } else if (!replica.getNotElectable().isEmpty()
+                && !replica.getNotElectableReason().getCode().equals("DRAINED")) {
             return Optional.of("NOT_ELIGIBLE: " + who + ": " + replica.getNotElectable());
         } else if (replica.getDrained()) {
             return Optional.of("DRAINED: " + who + " is being drained; undrain it first");

@@ -13,6 +13,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.raft.HelloReply;
 import io.mqcontroller.proto.raft.PeerFrame;
+import io.mqcontroller.raft.codec.MessageCodec;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -20,8 +21,10 @@ import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.Message;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.ProposalId;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -55,6 +58,7 @@ class NettyTransportTest {
     private final EventLoops loops = EventLoops.start("transport-test", 2);
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    private long silenceMs = SILENCE_MS;
 
     @BeforeEach
     void listenToTheLog() {
@@ -102,7 +106,7 @@ class NettyTransportTest {
                             self,
                             address,
                             new TreeMap<>(Map.of(peer, InetSocketAddress.createUnresolved("127.0.0.1", peerPort))),
-                            SILENCE_MS,
+                            silenceMs,
                             stores),
                     loops);
             transport.start(this);
@@ -336,18 +340,7 @@ class NettyTransportTest {
             End n0 = new End("c", N0, N1, old.getLocalPort());
             n0.transport.greet();
             try (Socket dialled = old.accept()) {
-                byte[] reply = PeerFrame.newBuilder()
-                        .setHelloReply(HelloReply.newBuilder().setProtocolVersion(1))
-                        .build()
-                        .toByteArray();
-                CRC32C checksum = new CRC32C();
-                checksum.update(reply);
-                DataOutputStream out = new DataOutputStream(dialled.getOutputStream());
-                out.writeInt(FrameDecoder.PEER_PREFACE);
-                out.writeInt(reply.length);
-                out.writeInt((int) checksum.getValue());
-                out.write(reply);
-                out.flush();
+                welcome(dialled);
                 await().atMost(PATIENCE).until(() -> n0.welcomes.contains(N1));
                 assertEquals(Set.of(N1), n0.transport.without(Transport.MEMBERSHIP));
             }
@@ -465,16 +458,89 @@ class NettyTransportTest {
     }
 
     @Test
-    void aPeerThatReadsNothingCostsBoundedMemory() throws Exception {
+    void aSilentPeerIsGivenUpAlthoughItsQueueIsFull() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             End n0 = new End("c", N0, N1, silent.getLocalPort());
-            // 2 GiB if all of it were kept; the test's heap has less.
             Message large = append(1, 1 << 20);
             for (int i = 0; i < 2_000; i++) {
                 n0.transport.send(N1, large);
             }
             sendUntilLogged(n0, "the peer has not responded");
         }
+    }
+
+    @Test
+    void atMost32MiBWaitForAPeerThatDoesNotAnswerTheHello() throws Exception {
+        // Giving up the peer would release the messages too.
+        silenceMs = 10 * PATIENCE.toMillis();
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            End n0 = new End("c", N0, N1, silent.getLocalPort());
+            List<WeakReference<Message>> sent = new ArrayList<>();
+            for (int i = 1; i <= 64; i++) {
+                Message large = append(i, 1 << 20);
+                sent.add(new WeakReference<>(large));
+                n0.transport.send(N1, large);
+            }
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                System.gc();
+                long kept =
+                        sent.stream().filter(message -> !message.refersTo(null)).count();
+                assertTrue(kept > 0 && kept <= 32, kept + " MiB are kept");
+            });
+        }
+    }
+
+    @Test
+    void entriesForAPeerThatStopsReadingAreDroppedButUrgentMessagesAreNot() throws Exception {
+        silenceMs = 10 * PATIENCE.toMillis();
+        try (ServerSocket stalled = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            End n0 = new End("c", N0, N1, stalled.getLocalPort());
+            n0.transport.greet();
+            try (Socket dialled = stalled.accept()) {
+                welcome(dialled);
+                await().atMost(PATIENCE).until(() -> n0.welcomes.contains(N1));
+                Message large = append(1, 1 << 20);
+                for (int i = 0; i < 96; i++) {
+                    n0.transport.send(N1, large);
+                    // The queue stays empty, so that only the limit of the connection's buffer drops messages.
+                    loops.group().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
+                }
+                n0.transport.send(N1, GREETING);
+                long kept = bytesUpTo(GREETING, dialled) >> 20;
+                assertTrue(kept >= 16 && kept <= 64, kept + " MiB were kept; expected 16 and the sockets' buffers");
+            }
+        }
+    }
+
+    private static long bytesUpTo(Message last, Socket dialled) throws IOException {
+        dialled.setSoTimeout((int) PATIENCE.toMillis());
+        DataInputStream in = new DataInputStream(dialled.getInputStream());
+        assertEquals(FrameDecoder.PEER_PREFACE, in.readInt());
+        long bytes = 0;
+        PeerFrame frame;
+        do {
+            int length = in.readInt();
+            in.skipNBytes(Integer.BYTES);
+            frame = PeerFrame.parseFrom(in.readNBytes(length));
+            bytes += length;
+        } while (!frame.equals(MessageCodec.encode(last)));
+        return bytes;
+    }
+
+    /** Answers the hello as a peer without capabilities. */
+    private static void welcome(Socket dialled) throws IOException {
+        byte[] reply = PeerFrame.newBuilder()
+                .setHelloReply(HelloReply.newBuilder().setProtocolVersion(1))
+                .build()
+                .toByteArray();
+        CRC32C checksum = new CRC32C();
+        checksum.update(reply);
+        DataOutputStream out = new DataOutputStream(dialled.getOutputStream());
+        out.writeInt(FrameDecoder.PEER_PREFACE);
+        out.writeInt(reply.length);
+        out.writeInt((int) checksum.getValue());
+        out.write(reply);
+        out.flush();
     }
 
     private static Message append(long index, int bytes) {

@@ -14,10 +14,15 @@ import org.junit.jupiter.api.Test;
  */
 class ShrinkTest {
     @Test
-    void printsTheShortestPlanThatStillFails() {
-        if (!LongProperty.SEED.isSet()) {
-            return;
+    void leavesOnlyWhatAFailureNeeds() {
+        if (LongProperty.SEED.isSet()) {
+            printShortestPlanOfSeed();
+        } else {
+            shrinkKnownFailure();
         }
+    }
+
+    private static void printShortestPlanOfSeed() {
         Optional<Mutant> mutant = Optional.of(System.getProperty("mutant", ""))
                 .filter(name -> !name.isBlank())
                 .map(Mutant::valueOf);
@@ -28,8 +33,7 @@ class ShrinkTest {
         System.out.println(shrinker.shrink().map(Shrinker.Shrunk::report).orElse("this seed does not fail"));
     }
 
-    @Test
-    void leavesOnlyWhatAFailureNeeds() {
+    private static void shrinkKnownFailure() {
         Mutant mutant = Mutant.LAST_ENTRY_LOST_IN_CRASH;
         long seed = MutantTest.seedThatFinds(mutant).orElseThrow();
         Simulation whole = Simulation.of(seed, mutant.create(), mutant.without());

@@ -112,7 +112,7 @@ class MessageLossIT {
                 "the first broker is master",
                 WITHIN_SECONDS,
                 () -> mqctl.run("group", "switchover", cluster.groupName(), "--to", id),
-                result -> result.exitCode() == 0);
+                TemporaryRejections.SWITCHOVER::isAccepted);
         cluster.awaitAllInSync();
         QueueClient client = clientOf(master);
         client.createGroup(CONSUMERS);

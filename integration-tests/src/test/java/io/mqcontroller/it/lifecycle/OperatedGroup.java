@@ -172,12 +172,13 @@ final class OperatedGroup implements AutoCloseable {
 
     void remove(Broker broker) {
         replicas.remove(broker);
-        runUntilAccepted("group", "clean", cluster.groupName(), idOf(broker), "--yes");
+        runUntilAccepted(TemporaryRejections.CLEAN, "group", "clean", cluster.groupName(), idOf(broker), "--yes");
     }
 
     void switchOver(Broker target) {
         Broker former = cluster.master();
-        runUntilAccepted("group", "switchover", cluster.groupName(), "--to", idOf(target));
+        runUntilAccepted(
+                TemporaryRejections.SWITCHOVER, "group", "switchover", cluster.groupName(), "--to", idOf(target));
         for (Broker recent : List.of(former, target)) {
             if (replicas.remove(recent)) {
                 replicas.add(recent);
@@ -221,12 +222,9 @@ final class OperatedGroup implements AutoCloseable {
         return GroupStatus.parse(result.output());
     }
 
-    private void runUntilAccepted(String... command) {
+    private void runUntilAccepted(TemporaryRejections retried, String... command) {
         cluster.await(
-                "mqctl " + String.join(" ", command),
-                WITHIN_SECONDS,
-                () -> mqctl.run(command),
-                result -> result.exitCode() == 0);
+                "mqctl " + String.join(" ", command), WITHIN_SECONDS, () -> mqctl.run(command), retried::isAccepted);
     }
 
     private static String idOf(Broker broker) {

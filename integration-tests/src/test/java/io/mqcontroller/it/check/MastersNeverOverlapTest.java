@@ -2,8 +2,10 @@ package io.mqcontroller.it.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.history.Seen;
 import io.mqcontroller.it.history.Send;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class MastersNeverOverlapTest {
@@ -32,6 +34,41 @@ class MastersNeverOverlapTest {
     @Test
     void aNewMasterThatNeverAcknowledgedProvesNothing() {
         assertEquals(1, violations(ack(10, OLD)).size());
+    }
+
+    @Test
+    void aBrokerMayAcknowledgeAgainUnderANewerEpoch() {
+        List<Seen> epochs = List.of(epoch(1, 2), epoch(1, 2), epoch(2, 1), epoch(3, 2));
+        assertEquals(0, countIn(epochs, ack(10, NEW), ack(20, OLD), ack(20, NEW), ack(25, OLD), ack(30, NEW)));
+    }
+
+    @Test
+    void anOverlapIsFoundAtEachChangeOfTheMaster() {
+        List<Seen> epochs = List.of(epoch(1, 2), epoch(2, 1), epoch(3, 2));
+        assertEquals(1, countIn(epochs, ack(10, NEW), ack(20, OLD), ack(21, NEW), ack(22, OLD), ack(30, NEW)));
+        assertEquals(1, countIn(epochs, ack(10, NEW), ack(20, OLD), ack(30, NEW), ack(31, OLD)));
+    }
+
+    @Test
+    void anEpochBetweenTwoPollsExplainsOneMaster() {
+        List<Seen> epochs = List.of(epoch(1, 2), epoch(3, 2));
+        assertEquals(0, countIn(epochs, ack(10, NEW), ack(20, OLD), ack(30, NEW)));
+        assertEquals(1, countIn(epochs, ack(10, NEW), ack(20, OLD), ack(30, NEW), ack(31, OLD)));
+    }
+
+    @Test
+    void aBrokerThatWasNeverMasterMustNotAcknowledge() {
+        List<Seen> epochs = List.of(epoch(1, 2), new Seen(0, 2, OptionalLong.empty()), epoch(3, 2));
+        assertEquals(1, countIn(epochs, ack(10, NEW), ack(20, OLD), ack(30, NEW)));
+    }
+
+    private static Seen epoch(int masterEpoch, long master) {
+        return new Seen(0, masterEpoch, OptionalLong.of(master));
+    }
+
+    private static int countIn(List<Seen> epochs, Send... sends) {
+        return MastersNeverOverlap.violations(List.of(sends), epochs, id -> id == 1 ? OLD : NEW)
+                .size();
     }
 
     private static List<String> violations(Send... sends) {

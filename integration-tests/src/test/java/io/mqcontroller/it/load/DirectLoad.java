@@ -1,13 +1,18 @@
 package io.mqcontroller.it.load;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.MastersNeverOverlap;
 import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.fault.GroupWatch;
+import io.mqcontroller.it.history.Seen;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** Sends to every broker of the group all the time, master or not, and many before the first is answered. */
 public final class DirectLoad implements AutoCloseable {
@@ -20,11 +25,15 @@ public final class DirectLoad implements AutoCloseable {
     private final TestCluster cluster;
     private final String topic;
     private final ClientProcess client;
+    private final GroupWatch watch;
+    private final Seen atStart;
 
-    private DirectLoad(TestCluster cluster, String topic, ClientProcess client) {
+    private DirectLoad(TestCluster cluster, String topic, GroupView before, ClientProcess client) {
         this.cluster = cluster;
         this.topic = topic;
         this.client = client;
+        atStart = new Seen(System.currentTimeMillis(), before.masterEpoch(), before.master());
+        watch = new GroupWatch(cluster.controllers(), cluster.groupName());
     }
 
     /** Makes a topic on every broker and starts to send; returns when messages flow. */
@@ -32,8 +41,13 @@ public final class DirectLoad implements AutoCloseable {
         String topic = "direct" + TOPICS.incrementAndGet();
         List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
         ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), topic, QUEUES, brokers);
+        GroupView before = cluster.awaitGroup(
+                "the group has a master", 60, view -> view.master().isPresent());
         DirectLoad load = new DirectLoad(
-                cluster, topic, ClientProcess.direct(cluster.folder(), topic, RATE_PER_S, SEND_TIMEOUT_MS, 0, brokers));
+                cluster,
+                topic,
+                before,
+                ClientProcess.direct(cluster.folder(), topic, RATE_PER_S, SEND_TIMEOUT_MS, 0, brokers));
         load.awaitMore(50);
         return load;
     }
@@ -62,6 +76,14 @@ public final class DirectLoad implements AutoCloseable {
         return sends();
     }
 
+    /** The sends that a master acknowledged after the master of a newer epoch had begun to; empty without a split-brain. */
+    public List<String> overlaps(List<Send> sends) {
+        List<Seen> epochs =
+                Stream.concat(Stream.of(atStart), watch.seen().stream()).toList();
+        return MastersNeverOverlap.violations(
+                sends, epochs, id -> cluster.broker(id).address());
+    }
+
     /** What of these sends became of the log; empty when all is well. */
     public List<String> lost(List<Send> sends) {
         List<Stored> stored = Stored.parse(
@@ -78,5 +100,6 @@ public final class DirectLoad implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        watch.close();
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.check.MastersNeverOverlap;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Failover;
@@ -96,12 +95,7 @@ final class AgentFailover {
                     + ": nobody acknowledged for "
                     + silenceMs + " ms (elected after " + failover.electedMs() + " ms), back in the SyncStateSet "
                     + failover.backInSetMs() + " ms after healing");
-            // The new master may also have been master earlier, when the load began.
-            List<Send> sinceFault = sends.stream()
-                    .filter(send -> send.endMs() >= failover.struckAtMs())
-                    .toList();
-            List<String> late = MastersNeverOverlap.violations(
-                    sinceFault, failover.oldMaster().address(), newMaster.address());
+            List<String> late = load.overlaps(sends);
             // A thread that is frozen between its last look at the permit and the system call answers when it wakes.
             assertTrue(late.size() <= (fault == Fault.FROZEN ? 1 : 0), late::toString);
             assertEquals(failover.before().masterEpoch() + 1, elected.masterEpoch(), "one election");

@@ -83,6 +83,18 @@ class LeaderAndMasterTest {
         assertTrue(times.get(SEEDS - 1) < PRESUMED_MS, times.toString());
     }
 
+    @Test
+    void masterThatIsKilledDuringATransferIsReplacedWithoutTheNewLeadersGracePeriod() {
+        List<Long> times = replacedMs(
+                true,
+                leader -> leader.transferLeadership(leader.simulation.controllers().stream()
+                        .filter(other -> other != leader)
+                        .findFirst()
+                        .orElseThrow()));
+        assertTrue(times.get(SEEDS / 2) < FOLLOWED_MS, times.toString());
+        assertTrue(times.get(SEEDS - 1) < PRESUMED_MS / 2, times.toString());
+    }
+
     /** In three of ten runs it is. */
     @Test
     void aLeaseIsWaitedForOnlyWhereTheMastersCompanionIsGoneAsWell() {

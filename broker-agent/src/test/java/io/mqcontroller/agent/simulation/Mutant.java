@@ -168,6 +168,13 @@ enum Mutant implements Mutation {
             return true;
         }
     },
+    FORMER_LEADER_RELAYS_ITS_AGENTS(Scenario.of(LeaderChanges.Kind.TRANSFER)) {
+        @Override
+        public boolean relaysAgents() {
+            return true;
+        }
+    },
+
     ELECTS_FROM_OUTSIDE_THE_SET {
         @Override
         public boolean electsFromOutside() {

@@ -26,6 +26,11 @@ interface Mutation {
         return true;
     }
 
+    /** Whether all controllers relay and accept the heartbeats and closed connections of agents. */
+    default boolean relaysAgents() {
+        return false;
+    }
+
     default boolean provesNothing() {
         return false;
     }

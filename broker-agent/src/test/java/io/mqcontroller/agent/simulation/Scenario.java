@@ -35,6 +35,11 @@ record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> scr
         return new Scenario(Incident::plan, (simulation, chance) -> new Incident(simulation, chance).schedule(kind));
     }
 
+    static Scenario of(LeaderChanges.Kind kind) {
+        return new Scenario(
+                LeaderChanges::plan, (simulation, chance) -> new LeaderChanges(simulation, chance).schedule(kind));
+    }
+
     static Scenario of(StoreLosses.Kind kind) {
         return new Scenario(chance -> Plan.quiet(true, 300), (simulation, chance) -> new StoreLosses(simulation, chance)
                 .begin(kind));

@@ -13,6 +13,7 @@ import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.liveness.LivenessSettings;
+import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.loop.LoopService;
@@ -68,6 +69,9 @@ final class SimController extends SimProcess
     private final SortedMap<Long, Long> proposals = new TreeMap<>();
     private final SortedMap<Long, SimNetwork.Link> sessions = new TreeMap<>();
     private final SortedMap<Long, Agent> agents = new TreeMap<>();
+    /** Connections of agents that were sent NOT_LEADER, as {@code AgentConnection} notes them. */
+    private final List<SimNetwork.Link> redirected = new ArrayList<>();
+
     private LeaseSettings lease;
     private RaftCore raft;
     private ControllerCore loop;
@@ -78,6 +82,7 @@ final class SimController extends SimProcess
     private boolean working;
     private boolean raftStalled;
     private boolean marksAreKnown = true;
+    private boolean relaysAsOlderRelease;
 
     /** Receives what the controller sends to a broker over a connection. */
     interface Agent {
@@ -153,6 +158,7 @@ final class SimController extends SimProcess
         proposals.clear();
         sessions.clear();
         agents.clear();
+        redirected.clear();
         working = false;
         raftStalled = false;
         leadershipLost = false;
@@ -173,6 +179,21 @@ final class SimController extends SimProcess
     /** Behaves as in a cluster with an older member, which knows neither log marks nor former members. */
     void recordNoMarks() {
         marksAreKnown = false;
+    }
+
+    /** See {@link OlderRelay}. */
+    void relayAsOlderRelease() {
+        relaysAsOlderRelease = true;
+    }
+
+    private boolean isOlderRelease() {
+        return relaysAsOlderRelease || simulation.mutant().relaysAgents();
+    }
+
+    void transferLeadership(SimController target) {
+        simulation.note(name, "transfers leadership to " + target.name);
+        forRaft.add(new Event.TransferLeadership(Optional.of(target.id)));
+        work();
     }
 
     /** Raft's thread is held up for a while, and the loop's is not. */
@@ -224,7 +245,11 @@ final class SimController extends SimProcess
         boolean restores = events.stream().anyMatch(ControllerEvent.Restore.class::isInstance);
         ReplicatedState before = loop.state();
         simulation.countStep();
-        loop.turn(nowMs(), events);
+        if (isOlderRelease()) {
+            new OlderRelay(loop).turn(nowMs(), events);
+        } else {
+            loop.turn(nowMs(), events);
+        }
         simulation.mutant().afterTurn(loop, events);
         if (loop.state() != before) {
             // From one state to the next of a snapshot there is more than one step.
@@ -437,9 +462,13 @@ final class SimController extends SimProcess
     }
 
     private void closed(long number) {
-        sessions.remove(number);
+        SimNetwork.Link link = sessions.remove(number);
         agents.remove(number);
-        service.connectionClosed(new ConnectionId(number));
+        if (redirected.removeIf(link::equals) && !isOlderRelease()) {
+            service.connectionGivenUp(new ConnectionId(number));
+        } else {
+            service.connectionClosed(new ConnectionId(number));
+        }
     }
 
     /** A request over this connection. */
@@ -453,7 +482,14 @@ final class SimController extends SimProcess
         if (number == 0) {
             return;
         }
-        Consumer<ControllerAnswer> answer = value -> link.send(this, () -> agent.answered(request, value));
+        Consumer<ControllerAnswer> answer = value -> {
+            if (agent.isAgent()
+                    && value instanceof ControllerAnswer.NotDone notDone
+                    && notDone.reason() == ControllerAnswer.Reason.NOT_LEADER) {
+                redirected.add(link);
+            }
+            link.send(this, () -> agent.answered(request, value));
+        };
         new RequestTranslation(service, group, new ConnectionId(number), agent, simulation.mutant())
                 .serve(content, answer);
     }
@@ -554,6 +590,11 @@ final class SimController extends SimProcess
     /** The groups as this controller has them, committed. */
     Optional<BrokerGroup> group(GroupKey key) {
         return loop.state().metadata().group(key);
+    }
+
+    boolean considersDead(SimBroker broker) {
+        ReplicaLiveness liveness = (ReplicaLiveness) Reflection.field(loop, "liveness");
+        return !liveness.isAlive(broker.group(), new BrokerId(broker.brokerId()));
     }
 
     boolean isReadyLeader() {

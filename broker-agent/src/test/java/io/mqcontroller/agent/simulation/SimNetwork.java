@@ -19,6 +19,7 @@ final class SimNetwork {
     private final SortedSet<String> cuts = new TreeSet<>();
     private final SortedMap<String, Long> slow = new TreeMap<>();
     private final List<Link> links = new ArrayList<>();
+    private long handshakeUs;
     private boolean healed;
 
     SimNetwork(Simulation simulation, Chance chance) {
@@ -50,9 +51,15 @@ final class SimNetwork {
         slow.put(other.name + ">" + one.name, byUs);
     }
 
+    /** Delays the first message of each new connection to a controller, as a TLS handshake does. */
+    void slowDownHandshakes(long byUs) {
+        handshakeUs = byUs;
+    }
+
     void heal() {
         cuts.clear();
         slow.clear();
+        handshakeUs = 0;
         healed = true;
     }
 
@@ -104,6 +111,9 @@ final class SimNetwork {
         Link link = new Link(from, to, lost);
         links.removeIf(Link::isOver);
         links.add(link);
+        if (to instanceof SimController) {
+            link.lastToOtherUs = simulation.time().nowUs() + handshakeUs;
+        }
         link.send(from, () -> accepted.accept(link));
         if (!to.isRunning() && !isCut(from, to)) {
             link.close(to);

@@ -99,7 +99,7 @@ public interface ControllerService {
     /** The connection was closed, for any reason. */
     void connectionClosed(ConnectionId connection);
 
-    /** The other end closed the connection because an answer was late: that does not mean that it is dead. */
+    /** The other end closed the connection because an answer was late or was NOT_LEADER: that does not mean that it is dead. */
     void connectionGivenUp(ConnectionId connection);
 
     /** @param registerCheckCode {@code <address>;<epoch millis>} as the broker made it */

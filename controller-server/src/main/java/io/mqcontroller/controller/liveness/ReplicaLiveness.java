@@ -69,6 +69,11 @@ public final class ReplicaLiveness {
         takeIn(life, report, newest);
         travel(life, node, report.connection(), report.heardAtMs());
         long deadlineMs = report.heardAtMs() + life.timeoutMs;
+        if (report.heardAtMs() < life.presumedMs) {
+            // The heartbeat is older than this leadership, and another member may be about to relay a newer one.
+            long graceEndMs = Math.min(life.deadlineMs, life.presumedMs + settings.introductionGraceMs());
+            deadlineMs = Math.max(deadlineMs, graceEndMs);
+        }
         live(life, newest ? deadlineMs : Math.max(deadlineMs, life.deadlineMs));
         return news || fitness != life.fitness ? HeartbeatResult.NEWS : HeartbeatResult.AS_BEFORE;
     }
@@ -175,8 +180,8 @@ public final class ReplicaLiveness {
     }
 
     /**
-     * Notes that replicas closed a connection to {@code node} because an answer was late. They may be healthy, and
-     * reconnect for their next heartbeat; if not, their timeout tells.
+     * Notes that replicas closed a connection to {@code node} because an answer was late or was NOT_LEADER. They may be
+     * healthy, and reconnect for their next heartbeat; if not, their timeout tells.
      */
     public void givenUp(NodeId node, long connection) {
         for (ReplicaLife life : connections.removeAll(node, connection)) {
@@ -323,6 +328,19 @@ public final class ReplicaLiveness {
     }
 
     /**
+     * Forgets the connections of the group's agents, when this member stops leading. A healthy agent closes its connection to go
+     * to the next leader. That must not count as its death, neither there by a relay, nor here in a later term.
+     */
+    public void forgetAgentConnections(BrokerGroup group) {
+        group.replicas().forEach((id, replica) -> {
+            ReplicaLife life = find(group.key(), id);
+            if (life != null && replica.agent()) {
+                forgetConnections(life);
+            }
+        });
+    }
+
+    /**
      * Notes whether brokers wait at this member's port for a handshake: those that a new leader has not heard yet may be among
      * them. Ten thousand handshakes take longer than a broker may be silent.
      */
@@ -368,10 +386,7 @@ public final class ReplicaLiveness {
             return;
         }
         size--;
-        for (ReplicaLife.Path path : life.paths) {
-            connections.remove(path.node, path.connection, life);
-        }
-        life.paths.clear();
+        forgetConnections(life);
         life.alive = false;
         if (lives.isEmpty()) {
             groups.remove(key.group());
@@ -496,6 +511,13 @@ public final class ReplicaLiveness {
             path.connection = connection;
         }
         path.heardAtMs = Math.max(path.heardAtMs, heardAtMs);
+    }
+
+    private void forgetConnections(ReplicaLife life) {
+        for (ReplicaLife.Path path : life.paths) {
+            connections.remove(path.node, path.connection, life);
+        }
+        life.paths.clear();
     }
 
     private void live(ReplicaLife life, long deadlineMs) {

@@ -423,6 +423,9 @@ public final class ControllerCore {
     private void onFollowing(long term, Optional<NodeId> leader) {
         boolean wasLeading = log.isLeading();
         boolean sameLeader = !wasLeading && log.leader().equals(leader);
+        if (wasLeading) {
+            log.speculative().groups().forEach((key, group) -> liveness.forgetAgentConnections(group));
+        }
         log.onFollowing(leader);
         if (wasLeading) {
             leaderTasks.forEach(LeaderTask::onFollowing);

@@ -9,11 +9,12 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.replication.DecisionLog;
+import io.mqcontroller.controller.state.Replica;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a follower's heartbeats and closed connections of brokers to the leader, which takes them in here. */
+/** Sends a follower's heartbeats and closed connections of unmodified brokers to the leader, which takes them in here. */
 final class HeartbeatForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
     private static final int MAX_RELAYED_AT_ONCE = 500;
@@ -85,8 +86,10 @@ final class HeartbeatForwarding {
         try {
             RelayCodec.Relay content = RelayCodec.decode(relayed.payload(), clock.nowMs());
             for (HeartbeatReport report : content.heartbeats()) {
-                heartbeats.hear(report, relayed.from());
-                observer.onHeartbeat(true);
+                if (!isOfAgent(report)) {
+                    heartbeats.hear(report, relayed.from());
+                    observer.onHeartbeat(true);
+                }
             }
             for (long connection : content.closed()) {
                 liveness.closed(relayed.from(), connection, clock.nowMs());
@@ -94,6 +97,17 @@ final class HeartbeatForwarding {
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             LOG.warn("event=relay_unreadable from={} reason=\"{}\"", relayed.from(), e.getMessage());
         }
+    }
+
+    /**
+     * A former leader of an older release relays the last heartbeats of its agents, and then their closed connections. Both would
+     * shorten the time that an agent has to find this leader. Without the heartbeat, the connection belongs to no replica.
+     */
+    private boolean isOfAgent(HeartbeatReport report) {
+        return log.group(report.group())
+                .map(group -> group.replicas().get(report.id()))
+                .filter(Replica::agent)
+                .isPresent();
     }
 
     void advance() {

@@ -70,6 +70,8 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
     private boolean ofAgent;
     /** The client has authenticated, or does not have to: it is told the leader, and gets pushes. */
     private boolean admitted;
+    /** The client was sent NOT_LEADER, so it leaves although it is healthy. This controller may lead by then, or may still lead. */
+    private boolean redirected;
 
     /** @param caller who has connected, as far as that tells */
     AgentConnection(
@@ -118,7 +120,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
         closed = true;
         relayed.values().forEach(response -> response.completeExceptionally(new ClosedChannelException()));
         connections.remove(id);
-        router.connectionClosed(id, caller);
+        router.connectionClosed(id, caller, redirected);
     }
 
     boolean isOfAgent() {
@@ -285,6 +287,7 @@ final class AgentConnection implements FrameHandler<ClientFrame> {
                             StatusCode.PRECONDITION_FAILED,
                             ServedConnection.tooLong(written.getSerializedSize(), FrameDecoder.MAX_PAYLOAD_BYTES)));
         }
+        redirected |= written.getStatus().getCode() == StatusCode.NOT_LEADER;
         observer.onRequest(frame.getKindCase(), written.getStatus().getCode(), System.nanoTime() - startedNanos);
         write(written);
     }

@@ -121,9 +121,13 @@ final class AgentRouter {
         }
     }
 
-    void connectionClosed(ConnectionId connection, Caller caller) {
+    void connectionClosed(ConnectionId connection, Caller caller, boolean redirected) {
         access.plain().gone(caller);
-        service.connectionClosed(connection);
+        if (redirected) {
+            service.connectionGivenUp(connection);
+        } else {
+            service.connectionClosed(connection);
+        }
     }
 
     /** Answers the hello with which a connection begins: OK, or the reason for which it is refused. */

@@ -242,6 +242,14 @@ class ReplicaLivenessTest {
     }
 
     @Test
+    void outdatedHeartbeatFromOneFollowerLeavesTimeForNewerOnes() {
+        liveness.presumeAlive(Groups.group(2, 1, 1, 2), 50_000);
+        liveness.hear(beat(ONE, 8, 30_000), OTHER, 50_010);
+        assertEquals(List.of(), liveness.expire(52_999));
+        assertEquals(List.of(ONE), liveness.expire(53_000));
+    }
+
+    @Test
     void replicaThatIsMissedAndThenHeardLives() {
         liveness.presumeAlive(Groups.group(2, 1, 1, 2), 0);
         liveness.missed(ONE, 100);

@@ -436,6 +436,16 @@ class AgentConnectionTest {
     }
 
     @Test
+    void anAgentThatLeavesAfterNotLeaderDoesNotCountAsDead() {
+        AgentChannel agent = AgentChannel.greeted();
+        agent.service.next = CompletableFuture.completedFuture(new Reply.NotLeader<>(Optional.empty()));
+        agent.call(beat());
+        agent.channel.close();
+        assertEquals(List.of(), agent.service.closed);
+        assertEquals(List.of(new ConnectionId(1)), agent.service.givenUp);
+    }
+
+    @Test
     void anIdleConnectionIsClosedEvenIfItIsToldThings() {
         AgentChannel agent = AgentChannel.greeted(AgentSettings.DEFAULT.withIdleTimeoutMs(1_000));
         for (int i = 0; i < 3; i++) {

@@ -56,6 +56,7 @@ class SecurityIT {
             aBrokerThatWouldBeShutOutIsNamedAndMended(cluster);
             certificates.join();
             GroupView before = cluster.awaitAllInSync();
+            assertEquals(cluster.brokers().get(0), cluster.master(), "the broker with the agent is master");
             try (Workload workload = Workload.start(cluster)) {
                 requireLogins(cluster.controllers());
                 cluster.await("strangers are refused", 60, () -> strangersElectionIsRefused(cluster));
@@ -66,6 +67,7 @@ class SecurityIT {
                 onlyOperatorsChangeAnything(cluster);
                 encryptEverything(cluster, certificates.join());
                 cluster.await("nobody is served without TLS", 30, () -> isClosedToPlain(cluster));
+                transferLeadershipRepeatedly(cluster, workload);
                 workload.awaitMore(100);
                 workload.finishAndCheck();
             }
@@ -182,6 +184,18 @@ class SecurityIT {
             String report = tool.run("-c", own, "security", "-o", "json").output();
             return report.contains("\"inForce\" : true") && !report.contains("\"inForce\" : false");
         });
+    }
+
+    /** After each transfer the agent needs a TLS handshake with the new leader. */
+    private void transferLeadershipRepeatedly(TestCluster cluster, Workload workload) {
+        String own = cluster.folder().resolve("controllers/n0.conf").toString();
+        OperatorCommand tool =
+                new OperatorCommand(folder, cluster.controllers().nodes().get(0).address());
+        for (int i = 0; i < 6; i++) {
+            OperatorCommand.Result transfer = tool.run("-c", own, "node", "transfer");
+            assertEquals(0, transfer.exitCode(), transfer.toString());
+            workload.awaitMore(100);
+        }
     }
 
     private void takeSettings(String settings) throws IOException {

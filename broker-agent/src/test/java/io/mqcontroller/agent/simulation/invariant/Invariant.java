@@ -64,6 +64,12 @@ public interface Invariant {
     /** The broker has no agent, and its epoch file does not say what its log was written under. */
     default void onEpochMistaken(Broker broker) {}
 
+    /** From now on, all brokers run and can reach the controllers, and no operator asks for an election. */
+    default void onBrokersHealthy() {}
+
+    /** The leader considers this broker dead. Only scenarios with healthy brokers report this. */
+    default void onConsideredDead(String leader, Broker broker) {}
+
     /** All faults are over, every group has come together. */
     default void atEnd(List<? extends Broker> brokers) {}
 }

@@ -34,6 +34,7 @@ public final class Invariants {
                 new OneMasterPerEpoch(),
                 new EpochsRise(),
                 new EpochsDoNotSpin(),
+                new HealthyReplicasStayAlive(),
                 new MasterWasInSet(),
                 new LearnerStaysOut(brokers),
                 new RoleOnlyAfterSwitch(),
@@ -130,6 +131,14 @@ public final class Invariants {
 
     public void onEpochMistaken(Broker broker) {
         each(rule -> rule.onEpochMistaken(broker));
+    }
+
+    public void onBrokersHealthy() {
+        each(Invariant::onBrokersHealthy);
+    }
+
+    public void onConsideredDead(String leader, Broker broker) {
+        each(rule -> rule.onConsideredDead(leader, broker));
     }
 
     public void onHealed() {

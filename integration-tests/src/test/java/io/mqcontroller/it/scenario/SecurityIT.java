@@ -19,10 +19,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** A cluster is closed while it works: who belongs to it notices nothing, and who does not can do nothing any more. */
@@ -58,7 +56,7 @@ class SecurityIT {
             GroupView before = cluster.awaitAllInSync();
             assertEquals(cluster.brokers().get(0), cluster.master(), "the broker with the agent is master");
             try (Workload workload = Workload.start(cluster)) {
-                requireLogins(cluster.controllers());
+                requireLogins(cluster);
                 cluster.await("strangers are refused", 60, () -> strangersElectionIsRefused(cluster));
                 assertEquals(
                         Set.of("hello", "1004", "1005", "1006"),
@@ -102,12 +100,13 @@ class SecurityIT {
         stranger.start();
     }
 
-    private static void requireLogins(ControllerCluster controllers) {
+    private static void requireLogins(TestCluster cluster) {
+        ControllerCluster controllers = cluster.controllers();
         controllers.configure("authenticationEnabled", "true");
         for (ControllerNode node : controllers.nodes()) {
             node.process().terminate(30);
             controllers.start(node);
-            Awaitility.await("all are ready").atMost(Duration.ofSeconds(30)).until(controllers::isReady);
+            cluster.await("all are ready", 30, controllers::isReady);
         }
     }
 

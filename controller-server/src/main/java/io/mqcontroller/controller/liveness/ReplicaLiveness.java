@@ -174,6 +174,7 @@ public final class ReplicaLiveness {
     public void ended(ReplicaKey key, long nowMs) {
         ReplicaLife life = find(key.group(), key.id());
         if (life != null && life.alive) {
+            life.presumed = false;
             life.deadlineMs = Math.min(life.deadlineMs, nowMs);
             deadlines.ensureQueued(life);
         }

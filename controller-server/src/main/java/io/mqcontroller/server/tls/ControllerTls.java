@@ -46,6 +46,8 @@ public final class ControllerTls implements PortTls {
     private static final int MOST_HANDSHAKES = 16;
     /** Who takes longer to answer no longer keeps others from theirs. */
     private static final long SWIFT_HANDSHAKE_MS = 300;
+    /** Shortly before an agent gives up its first attempt. */
+    private static final long SLOW_FIRST_HANDSHAKE_MS = 700;
 
     private static final int SECONDS_TO_KEEP_A_THREAD = 10;
 
@@ -61,6 +63,7 @@ public final class ControllerTls implements PortTls {
     private volatile Optional<String> problem = Optional.empty();
     private volatile Runnable whenChanged = () -> {};
     private volatile Runnable whenCrowded = () -> {};
+    private volatile boolean hasCompletedHandshake;
     private long lookedAt;
     /** Null before somebody comes with TLS. */
     private CompletableFuture<SslContext> withOwnCertificate;
@@ -167,12 +170,30 @@ public final class ControllerTls implements PortTls {
             }
         };
         channel.closeFuture().addListener(closed -> leave.run());
+        if (!hasCompletedHandshake) {
+            watchFirstHandshake(channel);
+        }
         return turn.begun().thenCompose(begun -> accepting()).thenApply(context -> {
             SslHandler handler = context.newHandler(channel.alloc(), keyWork);
-            handler.handshakeFuture().addListener(ended -> leave.run());
+            handler.handshakeFuture().addListener(ended -> {
+                if (ended.isSuccess()) {
+                    hasCompletedHandshake = true;
+                }
+                leave.run();
+            });
             channel.eventLoop().schedule(leave, SWIFT_HANDSHAKE_MS, TimeUnit.MILLISECONDS);
             return handler;
         });
+    }
+
+    /** The first handshake loads the TLS classes and may create a certificate. A broker must not count as dead for that delay. */
+    private void watchFirstHandshake(Channel channel) {
+        Runnable check = () -> {
+            if (!hasCompletedHandshake && channel.isOpen()) {
+                tellOfCrowd();
+            }
+        };
+        channel.eventLoop().schedule(check, SLOW_FIRST_HANDSHAKE_MS, TimeUnit.MILLISECONDS);
     }
 
     private static Executor keyWork() {

@@ -278,6 +278,14 @@ class ReplicaLivenessTest {
     }
 
     @Test
+    void masterThatHasExitedIsNotAwaitedWithTheBrokersAtThePort() {
+        liveness.brokersWait(true);
+        liveness.presumeAlive(Groups.group(2, 1, 1, 2), 0);
+        liveness.ended(ONE, 100);
+        assertEquals(List.of(ONE), liveness.expire(100));
+    }
+
+    @Test
     void strangersCannotFillTheTable() {
         LivenessSettings small = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 10, 20_000, 0);
         ReplicaLiveness table = new ReplicaLiveness(SELF, small);

@@ -17,6 +17,7 @@ import org.awaitility.Awaitility;
 public final class ControllerCluster implements AutoCloseable {
     private final List<ControllerNode> nodes = new CopyOnWriteArrayList<>();
     private final Map<String, String> extraKeys = new TreeMap<>();
+    private final LeaderConnection leaderConnection = new LeaderConnection(this::leader);
     private final ControllerKind kind;
     private final Placement placement;
     private final Path folder;
@@ -114,6 +115,7 @@ public final class ControllerCluster implements AutoCloseable {
 
     public void killAll() {
         nodes.forEach(ControllerNode::close);
+        leaderConnection.disconnect();
     }
 
     /** {@code host:port;host:port}, as brokers are given them. */
@@ -153,15 +155,7 @@ public final class ControllerCluster implements AutoCloseable {
 
     /** A group as the leader shows it; nothing when there is no leader that knows it. */
     public Optional<GroupView> group(String name) {
-        Optional<ControllerNode> leader = leader();
-        if (leader.isEmpty()) {
-            return Optional.empty();
-        }
-        try (ControllerClient client = leader.get().connect()) {
-            return client.group(name);
-        } catch (IOException notNow) {
-            return Optional.empty();
-        }
+        return leaderConnection.group(name);
     }
 
     /** A connection to the leader of now. */

@@ -3,7 +3,6 @@ package io.mqcontroller.it.fault;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
-import io.mqcontroller.it.controller.LeaderConnection;
 import io.mqcontroller.it.history.Send;
 import java.util.List;
 import java.util.Optional;
@@ -83,14 +82,12 @@ public final class Failover {
     /** Watches the controllers until another replica is master; its view. */
     public GroupView awaitElection(long withinSeconds) {
         long deadlineMs = struckAtMs + withinSeconds * 1_000;
-        try (LeaderConnection leader = new LeaderConnection(cluster.controllers())) {
-            while (System.currentTimeMillis() < deadlineMs) {
-                Optional<GroupView> view = leader.group(cluster.groupName());
-                if (view.isPresent() && observe(view.get())) {
-                    return view.get();
-                }
-                pause();
+        while (System.currentTimeMillis() < deadlineMs) {
+            Optional<GroupView> view = cluster.group();
+            if (view.isPresent() && observe(view.get())) {
+                return view.get();
             }
+            pause();
         }
         throw new AssertionError("no other master within " + withinSeconds + " s\n" + cluster.describe());
     }

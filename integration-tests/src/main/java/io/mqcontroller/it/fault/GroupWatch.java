@@ -2,7 +2,6 @@ package io.mqcontroller.it.fault;
 
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.GroupView;
-import io.mqcontroller.it.controller.LeaderConnection;
 import io.mqcontroller.it.history.Seen;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +43,9 @@ public final class GroupWatch implements AutoCloseable {
     }
 
     private void watch() {
-        try (LeaderConnection leader = new LeaderConnection(controllers)) {
+        try {
             while (running) {
-                leader.group(group).ifPresent(this::keep);
+                controllers.group(group).ifPresent(this::keep);
                 Thread.sleep(PERIOD_MS);
             }
         } catch (InterruptedException e) {

@@ -25,12 +25,12 @@ public final class ManagedProcess implements AutoCloseable {
     }
 
     private final String name;
-    private final Path output;
+    private final GrowingFile output;
     private final Process process;
 
     private ManagedProcess(String name, Path output, Process process) {
         this.name = name;
-        this.output = output;
+        this.output = new GrowingFile(output);
         this.process = process;
     }
 
@@ -167,12 +167,7 @@ public final class ManagedProcess implements AutoCloseable {
 
     /** All output so far; whole lines only. */
     public List<String> lines() {
-        try {
-            String text = Files.readString(output, StandardCharsets.UTF_8);
-            return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return output.lines();
     }
 
     /** The last lines of the output, for a report of what went wrong; without those in which RocketMQ's logger sets itself up. */

@@ -129,6 +129,13 @@ public final class TestCluster implements AutoCloseable {
             return brokers(3).agents(3);
         }
 
+        /** For tests that are not about timing: a process that a busy machine stalls for seconds keeps its role. */
+        public Builder longTimeouts() {
+            controllerKeys.putAll(ControllerCluster.LONG_TIMEOUTS);
+            return controllerKey("brokerConnectionLossGraceMs", "1000")
+                    .brokerKey("controllerHeartBeatTimeoutMills", "15000");
+        }
+
         /** Where its processes run. */
         public Builder placement(Placement value) {
             placement = value;

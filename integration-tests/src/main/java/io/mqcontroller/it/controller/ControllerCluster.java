@@ -15,6 +15,9 @@ import org.awaitility.Awaitility;
 
 /** The controllers of one cluster: 1, 3 or 5 processes on this machine. */
 public final class ControllerCluster implements AutoCloseable {
+    /** Keys for tests that are not about timing: a busy machine then causes no election. */
+    public static final Map<String, String> LONG_TIMEOUTS = Map.of("raftElectionTimeoutMs", "3000");
+
     private final List<ControllerNode> nodes = new CopyOnWriteArrayList<>();
     private final Map<String, String> extraKeys = new TreeMap<>();
     private final LeaderConnection leaderConnection = new LeaderConnection(this::leader);

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.process;
 
+import io.mqcontroller.it.process.ClassArchives.ClassPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Command lines of Apache's programs. */
 public final class ApacheCommand {
@@ -21,17 +23,22 @@ public final class ApacheCommand {
         if (version.startsWith("4.")) {
             layOutLogging(home);
         }
-        return command(home, jvmOptions, Checkout.rocketMq(version), "org.apache.rocketmq." + mainClass, arguments);
+        return command(version, home, jvmOptions, "", "org.apache.rocketmq." + mainClass, arguments);
     }
 
     /** The client driver with one release of Apache's client, as a program of Apache's that is started by {@link #of}. */
     public static List<String> driver(String version, Path home, String jvmOptions, String... arguments) {
         return command(
-                home, jvmOptions, Checkout.clientDriver(version), "io.mqcontroller.it.driver.ClientDriver", arguments);
+                version,
+                home,
+                jvmOptions,
+                ":" + Checkout.clientDriver(),
+                "io.mqcontroller.it.driver.ClientDriver",
+                arguments);
     }
 
     private static List<String> command(
-            Path home, String jvmOptions, String classPath, String mainClass, String... arguments) {
+            String version, Path home, String jvmOptions, String moreClassPath, String mainClass, String... arguments) {
         List<String> command = new ArrayList<>(List.of(Checkout.java()));
         command.addAll(List.of(jvmOptions.split(" ")));
         // Verifying RocketMQ's released classes slows each of hundreds of starts. Our launchers keep the verification.
@@ -42,7 +49,8 @@ public final class ApacheCommand {
         command.addAll(options(home));
         command.add("-Drocketmq.home.dir=" + home);
         command.add("-Drmq.logback.configurationFile=" + logging(home.resolve("logback.xml"), home));
-        command.addAll(List.of("-cp", classPath, mainClass));
+        ClassArchives.of(version).ifPresent(archives -> command.add(archives.jvmOption(ClassPath.ROCKETMQ)));
+        command.addAll(List.of("-cp", jars(version) + "/*" + moreClassPath, mainClass));
         command.addAll(List.of(arguments));
         return command;
     }
@@ -63,23 +71,33 @@ public final class ApacheCommand {
      * of the options that the broker needs of any JVM. Those are the launcher's business.
      */
     public static Map<String, String> launcherEnvironment(String version, Path home, String heap) {
-        logging(home.resolve("conf/rmq.broker.logback.xml"), home);
-        // RocketMQ prefers the proxy's file when none is named.
-        logging(home.resolve("conf/rmq.proxy.logback.xml"), home.resolve("proxy"));
-        linkJars(home.resolve("lib"), version);
         List<String> options = new ArrayList<>(List.of(heap));
         options.addAll(options(home));
+        Optional<ClassArchives> archives = ClassArchives.of(version);
+        // The launcher puts conf on the class path, and the JVM uses no archive if that directory exists.
+        if (archives.isPresent() && !Files.exists(home.resolve("conf"))) {
+            options.add(archives.get().jvmOption(ClassPath.AGENT_AND_ROCKETMQ));
+            options.add("-Drmq.logback.configurationFile=" + logging(home.resolve("logback.xml"), home));
+        } else {
+            logging(home.resolve("conf/rmq.broker.logback.xml"), home);
+            // RocketMQ prefers the proxy's file when none is named.
+            logging(home.resolve("conf/rmq.proxy.logback.xml"), home.resolve("proxy"));
+        }
+        linkJars(home.resolve("lib"), version);
         return Map.of(
                 "ROCKETMQ_HOME", home.toString(),
-                "ROCKETMQ_VERSION", version,
                 "JAVA_HOME", System.getProperty("java.home"),
                 "JAVA_OPTS", String.join(" ", options));
+    }
+
+    private static Path jars(String version) {
+        return ClassArchives.of(version).map(ClassArchives::jars).orElseGet(() -> Checkout.rocketMqJars(version));
     }
 
     private static void linkJars(Path lib, String version) {
         try {
             Files.deleteIfExists(lib); // The broker may have had another release.
-            Files.createSymbolicLink(lib, Checkout.rocketMqJars(version));
+            Files.createSymbolicLink(lib, jars(version));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

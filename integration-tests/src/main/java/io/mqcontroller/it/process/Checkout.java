@@ -36,10 +36,9 @@ public final class Checkout {
         return existing(root().resolve("integration-tests/rocketmq/" + version + "/target/lib"));
     }
 
-    /** Class path of the client driver, with the client of one Apache release. */
-    static String clientDriver(String version) {
-        return existing(root().resolve("integration-tests/rocketmq/client-driver/target/classes")) + ":"
-                + rocketMq(version);
+    /** The classes of the client driver. */
+    static Path clientDriver() {
+        return existing(root().resolve("integration-tests/rocketmq/client-driver/target/classes"));
     }
 
     /** The {@code java} this JVM itself runs on. */

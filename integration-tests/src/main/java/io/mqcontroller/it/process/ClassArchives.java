@@ -1,0 +1,114 @@
+package io.mqcontroller.it.process;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Holds class-data archives for the JVMs of the newest RocketMQ release, of which a suite starts hundreds. They are in the directory
+ * that {@code -Dit.classArchives} names. Without that property, as in benchmarks, the JVMs start as they do for users.
+ */
+@NullMarked
+public final class ClassArchives {
+    private static final AtomicInteger RECORDINGS = new AtomicInteger();
+
+    /** An archive is valid only for class paths that begin with the one it was made for. */
+    enum ClassPath {
+        ROCKETMQ,
+        AGENT_AND_ROCKETMQ
+    }
+
+    private final Path directory;
+
+    private ClassArchives(Path directory) {
+        this.directory = directory;
+    }
+
+    public static Optional<ClassArchives> of(String release) {
+        String directory = System.getProperty("it.classArchives", "");
+        return directory.isEmpty() || !release.equals(Checkout.NEWEST_RELEASE)
+                ? Optional.empty()
+                : Optional.of(new ClassArchives(Path.of(directory)));
+    }
+
+    /** The jars to use with the archives. */
+    Path jars() {
+        return directory.resolve("lib");
+    }
+
+    /** The option with which a JVM uses the archive or, during {@link #create}, lists the classes that it loads. */
+    String jvmOption(ClassPath classPath) {
+        return Files.exists(archive(classPath))
+                ? "-XX:SharedArchiveFile=" + archive(classPath)
+                : "-XX:DumpLoadedClassList=" + directory.resolve(classPath + "-" + RECORDINGS.incrementAndGet());
+    }
+
+    /** Replaces the archives by ones with the classes that the processes of a training run load. */
+    public void create(Runnable training) throws IOException {
+        Folders.delete(directory);
+        layOutJars();
+        training.run();
+        Path agent = Checkout.root().resolve("broker-agent/target/agent/mqcontroller-broker-agent.jar");
+        for (ManagedProcess dump : List.of(
+                dump(ClassPath.ROCKETMQ, jars() + "/*"),
+                dump(ClassPath.AGENT_AND_ROCKETMQ, agent + ":" + jars() + "/*"))) {
+            if (dump.awaitExit(120) != 0) {
+                throw new IllegalStateException("cannot create a class-data archive:\n" + dump.tail(20));
+            }
+        }
+    }
+
+    /** The JVM archives no class of a signed jar, and each RocketMQ server loads Bouncy Castle's for its test certificate. */
+    private void layOutJars() throws IOException {
+        Files.createDirectories(jars());
+        for (Path jar : list(Checkout.rocketMqJars(Checkout.NEWEST_RELEASE), "*.jar")) {
+            try (FileSystem copy = FileSystems.newFileSystem(Files.copy(jar, jars().resolve(jar.getFileName())))) {
+                for (Path signature : list(copy.getPath("META-INF"), "*.{SF,DSA,RSA}")) {
+                    Files.delete(signature);
+                }
+            }
+        }
+    }
+
+    private ManagedProcess dump(ClassPath classPath, String jars) throws IOException {
+        Set<String> classes = new LinkedHashSet<>();
+        for (Path recording : list(directory, classPath + "-*")) {
+            // Newer JVMs number the classes of each list, and add those of other class loaders with their source.
+            new GrowingFile(recording)
+                    .lines().stream()
+                            .filter(line -> !line.contains(" source: "))
+                            .forEach(line -> classes.add(line.replaceFirst(" id: \\d+$", "")));
+        }
+        List<String> command = List.of(
+                Checkout.java(),
+                "-Xshare:dump",
+                "-XX:SharedClassListFile=" + Files.write(directory.resolve(classPath + ".classes"), classes),
+                "-XX:SharedArchiveFile=" + archive(classPath),
+                "-cp",
+                jars);
+        return ManagedProcess.start(classPath.name(), directory, command, Map.of());
+    }
+
+    private Path archive(ClassPath classPath) {
+        return directory.resolve(classPath + ".jsa");
+    }
+
+    private static List<Path> list(Path directory, String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
+            files.forEach(found::add);
+        }
+        return found;
+    }
+}

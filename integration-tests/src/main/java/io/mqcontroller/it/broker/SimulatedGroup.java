@@ -3,6 +3,7 @@ package io.mqcontroller.it.broker;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,7 +88,7 @@ public final class SimulatedGroup implements AutoCloseable {
     public GroupView await(String what, Predicate<GroupView> condition) {
         try {
             return Awaitility.await(what)
-                    .atMost(Duration.ofSeconds(30))
+                    .atMost(Patience.of(30))
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(20))
                     .until(this::find, view -> view.filter(condition).isPresent())

@@ -4,6 +4,7 @@ import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class ClientErrands {
         process.input(report + "\t" + String.join("\t", command));
         try {
             Awaitility.await(command[0])
-                    .atMost(Duration.ofSeconds(withinSeconds))
+                    .atMost(Patience.of(withinSeconds))
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> Files.exists(report) || !process.isRunning());

@@ -10,6 +10,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Placement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,9 +34,6 @@ import org.awaitility.core.ConditionTimeoutException;
 public final class TestCluster implements AutoCloseable {
     /** The group of the brokers, where no other name is given. */
     public static final String GROUP = "broker-a";
-
-    /** So many times longer is waited for everything, on a machine that is busy with other things. */
-    private static final long PATIENCE = Long.getLong("it.patience", 1);
 
     private final Builder builder;
     private final Path folder;
@@ -306,14 +304,16 @@ public final class TestCluster implements AutoCloseable {
     public <T> T await(String what, long withinSeconds, Callable<T> value, Predicate<T> condition) {
         try {
             return Awaitility.await(what)
-                    .atMost(Duration.ofSeconds(withinSeconds * PATIENCE))
+                    .atMost(Patience.of(withinSeconds))
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(value, condition);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
-                    "not within " + withinSeconds + " s: " + what + "\n" + e.getMessage() + "\n" + describe(), e);
+                    "not within " + Patience.of(withinSeconds).toSeconds() + " s: " + what + "\n" + e.getMessage()
+                            + "\n" + describe(),
+                    e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.controller;
 
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Placement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ public final class ControllerCluster implements AutoCloseable {
 
     public ControllerNode awaitLeader() {
         return Awaitility.await("a controller leads")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Patience.of(60))
                 .pollInterval(Duration.ofMillis(100))
                 .until(this::leader, Optional::isPresent)
                 .orElseThrow();

@@ -2,9 +2,9 @@ package io.mqcontroller.it.fault;
 
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class DelayLine implements AutoCloseable {
         ManagedProcess program = ManagedProcess.start(command[0], folder, List.of(command), Map.of());
         programs.add(program);
         Awaitility.await(program.name() + " is connected")
-                .atMost(Duration.ofSeconds(30))
+                .atMost(Patience.of(30))
                 .until(() -> !program.isRunning() || isReady.call());
         if (!program.isRunning()) {
             throw new AssertionError(program.name() + " has ended: " + program.tail(5));

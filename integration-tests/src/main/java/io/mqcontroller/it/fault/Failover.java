@@ -4,6 +4,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.process.Patience;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -81,7 +82,7 @@ public final class Failover {
 
     /** Watches the controllers until another replica is master; its view. */
     public GroupView awaitElection(long withinSeconds) {
-        long deadlineMs = struckAtMs + withinSeconds * 1_000;
+        long deadlineMs = struckAtMs + Patience.of(withinSeconds).toMillis();
         while (System.currentTimeMillis() < deadlineMs) {
             Optional<GroupView> view = cluster.group();
             if (view.isPresent() && observe(view.get())) {
@@ -89,7 +90,8 @@ public final class Failover {
             }
             pause();
         }
-        throw new AssertionError("no other master within " + withinSeconds + " s\n" + cluster.describe());
+        throw new AssertionError(
+                "no other master within " + Patience.of(withinSeconds).toSeconds() + " s\n" + cluster.describe());
     }
 
     /** Waits for the first message acknowledged that was begun after the fault. */

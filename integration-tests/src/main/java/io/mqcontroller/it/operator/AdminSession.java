@@ -2,6 +2,7 @@ package io.mqcontroller.it.operator;
 
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class AdminSession implements AutoCloseable {
         arguments.addAll(List.of("-n", nameServer));
         process.input(String.join("\t", arguments));
         Awaitility.await(command)
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Patience.of(60))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> printed().contains(END) || !process.isRunning());

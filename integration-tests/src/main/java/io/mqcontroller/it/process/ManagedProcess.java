@@ -86,7 +86,7 @@ public final class ManagedProcess implements AutoCloseable {
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
-                .atMost(Duration.ofMinutes(1))
+                .atMost(Patience.of(60))
                 .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                 .until(() -> !isRunning() || isStopped());
     }
@@ -199,11 +199,11 @@ public final class ManagedProcess implements AutoCloseable {
 
     private void awaitEnd(long withinSeconds) {
         try {
-            if (!process.waitFor(withinSeconds, TimeUnit.SECONDS)) {
+            long timeoutS = Patience.of(withinSeconds).toSeconds();
+            if (!process.waitFor(timeoutS, TimeUnit.SECONDS)) {
                 dumpThreads();
                 process.destroyForcibly();
-                throw new IllegalStateException(
-                        name + " (pid " + pid() + ") did not end within " + withinSeconds + " s");
+                throw new IllegalStateException(name + " (pid " + pid() + ") did not end within " + timeoutS + " s");
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();

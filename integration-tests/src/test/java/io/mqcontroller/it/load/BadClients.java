@@ -1,9 +1,9 @@
 package io.mqcontroller.it.load;
 
 import io.mqcontroller.it.controller.ControllerClient;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class BadClients implements AutoCloseable {
     /** Waits until they have come so many times. */
     public void awaitVisits(int count) {
         Awaitility.await(count + " visits of bad clients")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Patience.of(60))
                 .until(() -> visits.get() >= count);
     }
 

@@ -4,10 +4,10 @@ import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Answer;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -113,7 +113,7 @@ public final class Crowd implements AutoCloseable {
 
     private SortedMap<String, GroupView> awaitGroups(String what, Predicate<GroupView> condition) {
         return Awaitility.await(what)
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Patience.of(60))
                 .until(
                         this::groups,
                         all -> all.size() == names.size()
@@ -136,7 +136,7 @@ public final class Crowd implements AutoCloseable {
     public void awaitBeats(int count) {
         int enough = beats.get() + count;
         Awaitility.await(count + " more heartbeats of all")
-                .atMost(Duration.ofSeconds(60 + 2L * count))
+                .atMost(Patience.of(60 + 2L * count))
                 .until(() -> beats.get() >= enough);
     }
 

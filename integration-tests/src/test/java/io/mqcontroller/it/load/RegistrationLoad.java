@@ -3,9 +3,9 @@ package io.mqcontroller.it.load;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,7 +65,7 @@ public final class RegistrationLoad implements AutoCloseable {
     public void awaitMore(int count) {
         int enough = acknowledged.size() + count;
         Awaitility.await(count + " more registrations are acknowledged")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Patience.of(60))
                 .until(() -> acknowledged.size() >= enough);
     }
 

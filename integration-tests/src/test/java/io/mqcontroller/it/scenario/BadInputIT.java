@@ -11,6 +11,7 @@ import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import java.io.EOFException;
@@ -19,7 +20,6 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class BadInputIT {
         controllers = new ControllerCluster(ControllerKind.underTest(), 1, folder, Map.of());
         controllers.startAll();
         Awaitility.await("the controller is ready")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Patience.of(60))
                 .until(() -> controllers.isReady() && controllers.leader().isPresent());
     }
 

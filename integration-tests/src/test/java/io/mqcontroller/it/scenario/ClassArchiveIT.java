@@ -4,12 +4,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,12 +28,12 @@ class ClassArchiveIT {
         javaThatMakesNoArchiveWhile(busy, made);
 
         start();
-        await().atMost(Duration.ofSeconds(30)).until(() -> Files.size(made) > 0);
+        await().atMost(Patience.of(30)).until(() -> Files.size(made) > 0);
         start();
         start();
         Files.delete(busy);
 
-        await().atMost(Duration.ofMinutes(5)).until(() -> namesInCache().equals("jsa"));
+        await().atMost(Patience.of(100)).until(() -> namesInCache().equals("jsa"));
         assertEquals(List.of("one"), Files.readAllLines(made));
     }
 

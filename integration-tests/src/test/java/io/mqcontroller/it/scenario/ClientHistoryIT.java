@@ -8,6 +8,7 @@ import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.raft.linearizability.Verdict;
 import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;
@@ -127,7 +128,7 @@ class ClientHistoryIT {
     private void await(String what, Callable<Boolean> condition) {
         try {
             Awaitility.await(what)
-                    .atMost(Duration.ofMinutes(2))
+                    .atMost(Patience.of(60))
                     .pollInterval(Duration.ofMillis(20))
                     .until(condition);
         } catch (ConditionTimeoutException late) {

@@ -13,6 +13,7 @@ import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -207,7 +208,7 @@ class CompatibilityTableIT {
 
     private static void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what)
-                .atMost(Duration.ofSeconds(90))
+                .atMost(Patience.of(90))
                 .pollInterval(Duration.ofMillis(200))
                 .until(condition);
     }

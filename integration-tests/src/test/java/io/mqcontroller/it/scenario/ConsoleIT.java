@@ -12,6 +12,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.operator.Browser;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -372,7 +373,7 @@ class ConsoleIT {
         Object[] last = new Object[1];
         try {
             Awaitility.await(what)
-                    .atMost(Duration.ofSeconds(60))
+                    .atMost(Patience.of(60))
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> {
                         last[0] = value.get();

@@ -4,9 +4,9 @@ import io.mqcontroller.it.broker.SimulatedGroup;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.operator.Browser;
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -53,7 +53,7 @@ final class ConsoleScreenshots implements AutoCloseable {
         browser.screenshot(folder.resolve("phone.png"));
         browser.evaluate("history.back()");
         Awaitility.await("the group is open again")
-                .atMost(Duration.ofSeconds(30))
+                .atMost(Patience.of(30))
                 .until(() -> !browser.text("#detail:not([hidden]) .survives").isEmpty());
     }
 
@@ -62,7 +62,7 @@ final class ConsoleScreenshots implements AutoCloseable {
         browser.preferColours(colours);
         browser.resize(width, height, phone);
         Awaitility.await("the page has the size")
-                .atMost(Duration.ofSeconds(30))
+                .atMost(Patience.of(30))
                 .until(() -> Boolean.TRUE.equals(browser.evaluate(
                         "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() =>"
                                 + " drawn(innerWidth === "

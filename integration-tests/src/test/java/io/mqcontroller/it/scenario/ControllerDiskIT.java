@@ -12,6 +12,7 @@ import io.mqcontroller.it.fault.BitFlip;
 import io.mqcontroller.it.fault.SmallDisk;
 import io.mqcontroller.it.load.RegistrationLoad;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Answer;
 import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;
@@ -226,7 +227,7 @@ class ControllerDiskIT {
     private void await(String what, Callable<Boolean> condition) {
         try {
             Awaitility.await(what)
-                    .atMost(Duration.ofMinutes(2))
+                    .atMost(Patience.of(60))
                     .pollInterval(Duration.ofMillis(50))
                     .until(condition);
         } catch (ConditionTimeoutException late) {

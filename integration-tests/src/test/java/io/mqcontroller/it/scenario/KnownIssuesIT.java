@@ -13,6 +13,7 @@ import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.remoting.Answer;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
@@ -43,9 +44,7 @@ class KnownIssuesIT {
         controllers = new ControllerCluster(ControllerKind.underTest(), 3, folder, Map.of());
         controllers.startAll();
         controllers.awaitLeader();
-        Awaitility.await("the controllers are ready")
-                .atMost(Duration.ofSeconds(60))
-                .until(controllers::isReady);
+        Awaitility.await("the controllers are ready").atMost(Patience.of(60)).until(controllers::isReady);
     }
 
     @AfterAll
@@ -352,12 +351,10 @@ class KnownIssuesIT {
                 assertEquals(0, client.register(cluster, name, 1, address).code());
                 // As a broker does it: heartbeats and requests over one connection.
                 side.getKey().beatOn(client.remoting());
-                Awaitility.await("master in " + cluster)
-                        .atMost(Duration.ofSeconds(20))
-                        .until(() -> {
-                            int code = client.elect(cluster, name, 1, false).code();
-                            return code == 0 || code == 2011;
-                        });
+                Awaitility.await("master in " + cluster).atMost(Patience.of(20)).until(() -> {
+                    int code = client.elect(cluster, name, 1, false).code();
+                    return code == 0 || code == 2011;
+                });
             }
             assertMasterAddress(east.address(), eastern.replicaInfo(name));
             assertMasterAddress(west.address(), western.replicaInfo(name));
@@ -386,16 +383,13 @@ class KnownIssuesIT {
         try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 2)) {
             group.broker(1).report(40, 10);
             group.broker(2).report(41, 10);
-            Awaitility.await("an election above 41")
-                    .atMost(Duration.ofSeconds(20))
-                    .until(() -> {
-                        long other = group.view().isMaster(1) ? 2 : 1;
-                        GroupView view = group.view();
-                        group.client()
-                                .alter(group.name(), 3 - other, view.masterEpoch(), List.of(1L, 2L), view.setEpoch());
-                        group.client().elect(CLUSTER, group.name(), other, true);
-                        return group.view().masterEpoch() > 41;
-                    });
+            Awaitility.await("an election above 41").atMost(Patience.of(20)).until(() -> {
+                long other = group.view().isMaster(1) ? 2 : 1;
+                GroupView view = group.view();
+                group.client().alter(group.name(), 3 - other, view.masterEpoch(), List.of(1L, 2L), view.setEpoch());
+                group.client().elect(CLUSTER, group.name(), other, true);
+                return group.view().masterEpoch() > 41;
+            });
         }
     }
 
@@ -457,7 +451,7 @@ class KnownIssuesIT {
         List<ControllerNode> others =
                 controllers.nodes().stream().filter(node -> node != old).toList();
         return Awaitility.await("another node leads and elects")
-                .atMost(Duration.ofSeconds(30))
+                .atMost(Patience.of(30))
                 .pollInterval(Duration.ofMillis(100))
                 .until(() -> electAtLeaderOf(others, group), view -> view != null && view.isMaster(2));
     }
@@ -481,7 +475,7 @@ class KnownIssuesIT {
 
     private static void awaitNotice(SimulatedBroker broker, int masterEpoch) {
         Awaitility.await("replica " + broker.id() + " is told of epoch " + masterEpoch)
-                .atMost(Duration.ofSeconds(10))
+                .atMost(Patience.of(10))
                 .until(() -> broker.notices().stream().anyMatch(notice -> notice.masterEpoch() == masterEpoch));
     }
 }

@@ -9,6 +9,7 @@ import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Ports;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ class LauncherIT {
 
     /** The first start has had an archive of classes made, for the next ones. */
     private void assertTheNextStartNeedsNoClassFiles(Path home) {
-        await().atMost(Duration.ofMinutes(5)).until(() -> {
+        await().atMost(Patience.of(100)).until(() -> {
             try (Stream<Path> made = Files.list(folder.resolve("cache"))) {
                 return made.anyMatch(file -> file.toString().endsWith(".jsa"));
             }
@@ -351,7 +351,7 @@ class LauncherIT {
                         SMALL.get("JAVA_OPTS"),
                         "MQCONTROLLER_CACHE",
                         folder.resolve("cache").toString()))) {
-            await().atMost(Duration.ofSeconds(60))
+            await().atMost(Patience.of(60))
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> status(httpPort, "/readyz") == 200);
             String command = ProcessHandle.of(process.pid())

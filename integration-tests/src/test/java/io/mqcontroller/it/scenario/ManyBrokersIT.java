@@ -12,8 +12,8 @@ import io.mqcontroller.it.load.BadClients;
 import io.mqcontroller.it.load.Crowd;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.LiveHeap;
+import io.mqcontroller.it.process.Patience;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -45,7 +45,7 @@ class ManyBrokersIT {
                 new ControllerCluster(ControllerKind.OURS, 3, folder, CONFIGURATION).withJvmOptions("")) {
             controllers.startAll();
             Awaitility.await("the controllers are ready")
-                    .atMost(Duration.ofSeconds(60))
+                    .atMost(Patience.of(60))
                     .until(() -> controllers.isReady() && controllers.leader().isPresent());
             try (Crowd crowd = Crowd.start(controllers, GROUPS)) {
                 bear(controllers, crowd);

@@ -10,6 +10,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.RegistrationLoad;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.proto.controller.AddLearner;
 import io.mqcontroller.proto.controller.Member;
 import io.mqcontroller.proto.controller.MemberPart;
@@ -287,7 +288,7 @@ class MembershipIT {
     private void await(String what, Callable<Boolean> condition) {
         try {
             Awaitility.await(what)
-                    .atMost(Duration.ofSeconds(60))
+                    .atMost(Patience.of(60))
                     .pollInterval(Duration.ofMillis(50))
                     .until(condition);
         } catch (org.awaitility.core.ConditionTimeoutException late) {

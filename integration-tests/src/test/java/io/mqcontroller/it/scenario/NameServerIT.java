@@ -11,6 +11,7 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Ports;
 import io.mqcontroller.it.process.Product;
 import io.mqcontroller.it.remoting.Answer;
@@ -20,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -73,9 +73,7 @@ class NameServerIT {
                 start("listenPort=" + port + "\ncontrollerDLegerGroup=g\ncontrollerDLegerSelfId=n0\n"
                         + "controllerDLegerPeers=n0-127.0.0.1:" + controllerPort + "\ncontrollerStorePath="
                         + folder.resolve("store") + "\n")) {
-            Awaitility.await("the name server listens")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> listens(port));
+            Awaitility.await("the name server listens").atMost(Patience.of(60)).until(() -> listens(port));
 
             assertTrue(!listens(controllerPort) && Files.notExists(folder.resolve("store")), () -> process.tail(20));
             assertTrue(process.isRunning());

@@ -13,6 +13,7 @@ import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
 import io.mqcontroller.it.process.Ports;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** A controller, a name server and two brokers start with the files of {@code mqctl security init}, and with no other security setting. */
 class SecuredStartIT {
     private static final String RELEASE = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
-    private static final Duration WITHIN = Duration.ofSeconds(120 * Long.getLong("it.patience", 1));
+    private static final Duration WITHIN = Patience.of(120);
     private static final String SMALL = "-Xms64m -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
     private final Path folder = Folders.temporary("secured-start");

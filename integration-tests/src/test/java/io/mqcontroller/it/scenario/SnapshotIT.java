@@ -11,10 +11,10 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
+import io.mqcontroller.it.process.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -105,7 +105,7 @@ class SnapshotIT {
             }
         }
         return Awaitility.await("the longest log is master")
-                .atMost(Duration.ofSeconds(AWAIT_S))
+                .atMost(Patience.of(AWAIT_S))
                 .until(() -> controllers.group(group.name()), view -> view.filter(v -> v.isMaster(2))
                         .isPresent())
                 .orElseThrow();

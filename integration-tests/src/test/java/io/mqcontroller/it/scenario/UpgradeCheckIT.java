@@ -10,8 +10,8 @@ import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.operator.OperatorCommand.Result;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
+import io.mqcontroller.it.process.Patience;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -56,12 +56,12 @@ class UpgradeCheckIT {
                 Broker master = broker("master", 0, "ASYNC_MASTER", nameServer);
                 Broker slave = broker("slave", 1, "SLAVE", nameServer)) {
             Awaitility.await("the master is known")
-                    .atMost(Duration.ofMinutes(3))
+                    .atMost(Patience.of(60))
                     .until(() -> master.hasLogged("to name server " + nameServer.address() + " OK"));
             ClientProcess.createTopic(folder, nameServer.address(), "orders", 4, List.of(master.address()));
             ClientProcess.fill(folder, nameServer.address(), "orders", 1);
             Awaitility.await("the slave has everything")
-                    .atMost(Duration.ofMinutes(3))
+                    .atMost(Patience.of(60))
                     .until(
                             () -> mqctl.run("upgrade", "check", master.address(), slave.address()),
                             result -> result.exitCode() == 1

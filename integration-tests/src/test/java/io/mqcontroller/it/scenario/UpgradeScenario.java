@@ -15,6 +15,7 @@ import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
+import io.mqcontroller.it.process.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ abstract class UpgradeScenario {
     void await(String what, Callable<Boolean> condition) {
         try {
             Awaitility.await(what)
-                    .atMost(Duration.ofMinutes(3))
+                    .atMost(Patience.of(60))
                     .pollInterval(Duration.ofMillis(200))
                     .until(condition);
         } catch (ConditionTimeoutException e) {

@@ -29,6 +29,7 @@ public final class Folders {
         if (!Files.exists(folder)) {
             return;
         }
+        ProcessLogs.beforeDeletion(folder);
         try {
             empty(folder);
             Files.deleteIfExists(folder);

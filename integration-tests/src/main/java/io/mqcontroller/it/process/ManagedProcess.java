@@ -42,6 +42,7 @@ public final class ManagedProcess implements AutoCloseable {
             String name, Path folder, List<String> command, Map<String, String> environment) {
         try {
             Files.createDirectories(folder);
+            ProcessLogs.onStart(folder);
             Path output = folder.resolve(name + ".log");
             ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(folder.toFile())

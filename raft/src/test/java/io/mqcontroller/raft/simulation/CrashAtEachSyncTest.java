@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cuts a member's power at each of the first syncs of a cluster: nothing is lost, and no member votes twice. */
@@ -29,12 +30,26 @@ class CrashAtEachSyncTest {
 
     /** Two moments of each sync: before it has ended, and after. */
     @Test
+    @Tag("nightly")
     void survivesAPowerCutAtEachSync() {
-        LongStream.rangeClosed(1, MOMENTS).parallel().forEach(moment -> {
-            PowerCut cut = new PowerCut(moment);
-            Simulation simulation = Simulation.of(SEED, cut, Set.of(), CALM);
-            simulation.run();
-            assertTrue(cut.moments <= 0, () -> "the run has fewer moments than " + moment);
-        });
+        cutPowerEvery(1);
+    }
+
+    /** An odd step alternates between the two moments. */
+    @Test
+    void survivesAPowerCutAtASampleOfSyncs() {
+        cutPowerEvery(13);
+    }
+
+    private static void cutPowerEvery(int step) {
+        LongStream.rangeClosed(1, MOMENTS)
+                .filter(moment -> moment % step == 0)
+                .parallel()
+                .forEach(moment -> {
+                    PowerCut cut = new PowerCut(moment);
+                    Simulation simulation = Simulation.of(SEED, cut, Set.of(), CALM);
+                    simulation.run();
+                    assertTrue(cut.moments <= 0, () -> "the run has fewer moments than " + moment);
+                });
     }
 }

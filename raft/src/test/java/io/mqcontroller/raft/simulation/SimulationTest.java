@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the cluster through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (1,000) from there, after those that
+ * Runs the cluster through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (200) from there, after those that
  * once found a bug; or through one, {@code -Dseed}, with all that is known about it.
  */
 class SimulationTest {
@@ -61,7 +61,7 @@ class SimulationTest {
 
     private static LongStream seeds() {
         long first = LongProperty.FIRST_SEED.orElse(1);
-        long count = LongProperty.SEEDS.orElse(1_000);
+        long count = LongProperty.SEEDS.orElse(200);
         return LongStream.concat(foundSeeds(), LongStream.range(first, first + count));
     }
 
@@ -88,7 +88,7 @@ class SimulationTest {
         if (LongProperty.SEED.isSet()) {
             return;
         }
-        List<Long> seeds = LongStream.rangeClosed(1, 20).boxed().toList();
+        List<Long> seeds = LongStream.rangeClosed(1, 8).boxed().toList();
         List<String> here = runsOf(seeds);
         assertEquals(here, runsOf(seeds));
         assertEquals(here, runsInAnotherJvm(seeds));

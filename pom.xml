@@ -57,16 +57,20 @@
     <seeds/>
     <seed/>
     <firstSeed/>
-    <!-- The tests with real processes that need only a JDK and little time. All others are in the profile "extended". -->
-    <it.basic>AgentFailoverIT, FailoverIT, StoreReplicationIT, ArchivePagesIT, AgentJarIT, BadInputIT, LauncherIT</it.basic>
-    <it.includes>${it.basic}</it.includes>
-    <it.excludes>None</it.excludes>
-    <!-- How many integration test classes run at a time. -->
+    <!-- The suite: JUnit tag expressions for unit tests and for *IT classes. The profiles select the other suites. -->
+    <test.tags>!extended &amp; !nightly</test.tags>
+    <it.tags>basic &amp; !nightly</it.tags>
+    <it.includes>*IT</it.includes>
+    <!-- Narrows the *IT classes of a suite: -Dit.only='!network' -->
+    <it.only>any() | none()</it.only>
+    <!-- How many *IT classes run at a time. A cluster needs about one core. -->
     <it.forks>2</it.forks>
-    <!-- Multiplies the time for which a test waits for a condition of its cluster. -->
-    <it.patience>1</it.patience>
-    <it.networkIncludes>None</it.networkIncludes>
-    <test.tags>!extended</test.tags>
+    <it.java>${java.home}/bin/java</it.java>
+    <it.isolatedJava>${project.basedir}/src/test/network/bin/java</it.isolatedJava>
+    <!-- A test that exceeds its timeout fails with a thread dump and its logs. A fork that exceeds its own is killed. -->
+    <test.timeout>15m</test.timeout>
+    <test.forkTimeoutSeconds>3600</test.forkTimeoutSeconds>
+    <coverage.agent/>
     <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
 
@@ -83,7 +87,10 @@
            a line without empty ones at the end (StringSplitter), literal addresses (AddressSelection);
          - need a library of annotations (AnnotateFormatMethod).
          NullAway checks only the classes and packages that are @NullMarked. -->
-    <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</error.prone>
+    <errorprone.options>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</errorprone.options>
+    <!-- The linters take most of a build's time, so they run only with -Plint. The compiler's own warnings are always errors. -->
+    <error.prone>-proc:none</error.prone>
+    <spotless.check.skip>true</spotless.check.skip>
   </properties>
 
   <dependencyManagement>
@@ -164,9 +171,12 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>2</forkCount>
-            <argLine>${test.jvm}</argLine>
+            <forkedProcessTimeoutInSeconds>${test.forkTimeoutSeconds}</forkedProcessTimeoutInSeconds>
+            <argLine>${test.jvm} @{coverage.agent}</argLine>
             <groups>${test.tags}</groups>
             <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <!-- Fuzzing alone needs Jazzer's instruments, which all other tests would get too: -Djazzer.hooks=true. -->
               <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
               <seeds>${seeds}</seeds>
@@ -182,7 +192,12 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <includes><include>${it.includes}</include></includes>
-            <excludes><exclude>${it.excludes}</exclude></excludes>
+            <groups>(${it.tags}) &amp; (${it.only})</groups>
+            <forkedProcessTimeoutInSeconds>${test.forkTimeoutSeconds}</forkedProcessTimeoutInSeconds>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
       </plugins>
@@ -258,16 +273,66 @@
 
   <profiles>
     <profile>
-      <!-- Exactly the tests that a build without it leaves out: they need root, other programs, or much time. -->
+      <id>lint</id>
+      <properties>
+        <error.prone>${errorprone.options}</error.prone>
+        <spotless.check.skip>false</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The tests that .ci/run adds to the default suite: they need root, other programs, or more time. -->
       <id>extended</id>
       <properties>
-        <it.includes>*IT</it.includes>
-        <it.excludes>${it.basic}</it.excludes>
-        <it.forks>3</it.forks>
-        <it.patience>3</it.patience>
-        <it.networkIncludes>*IT</it.networkIncludes>
-        <test.tags>extended</test.tags>
+        <test.tags>extended &amp; !nightly</test.tags>
+        <it.tags>!basic &amp; !nightly</it.tags>
+        <it.java>${it.isolatedJava}</it.java>
       </properties>
+    </profile>
+    <profile>
+      <!-- The tests of .ci/nightly. -->
+      <id>nightly</id>
+      <properties>
+        <test.tags>nightly</test.tags>
+        <it.tags>nightly</it.tags>
+        <it.java>${it.isolatedJava}</it.java>
+        <test.timeout>3h</test.timeout>
+        <test.forkTimeoutSeconds>14400</test.forkTimeoutSeconds>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is named runs whatever its suite, and may be a long campaign. -->
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+        <it.tags>any() | none()</it.tags>
+        <it.java>${it.isolatedJava}</it.java>
+        <test.timeout>24h</test.timeout>
+        <test.forkTimeoutSeconds>90000</test.forkTimeoutSeconds>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- One data file for all modules, because the agent's simulation also covers the controller and Raft. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</destFile>
+              <dataFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</dataFile>
+              <includes><include>io/mqcontroller/**</include></includes>
+            </configuration>
+            <executions>
+              <execution><goals><goal>prepare-agent</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The container images beside the archive. -->
@@ -279,10 +344,12 @@
       <id>kubernetes</id>
       <modules><module>archive/image</module></modules>
       <properties>
-        <it.includes>None</it.includes>
-        <it.forks>1</it.forks>
-        <it.networkIncludes>*OnKubernetes</it.networkIncludes>
         <test.tags>kubernetes</test.tags>
+        <it.includes>*OnKubernetes</it.includes>
+        <it.tags>network</it.tags>
+        <it.forks>1</it.forks>
+        <it.java>${project.basedir}/src/test/kubernetes/bin/java</it.java>
+        <test.forkTimeoutSeconds>7200</test.forkTimeoutSeconds>
       </properties>
     </profile>
   </profiles>

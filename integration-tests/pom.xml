@@ -16,14 +16,8 @@
     <it.controller>OURS</it.controller>
     <!-- Release of the brokers and name servers, where a test does not name one: 5.3.0, 5.3.3, 5.4.0, 5.5.0 or 5.5.1. -->
     <it.release>5.5.1</it.release>
-    <!-- True: leave out the tests that need root and network namespaces. -->
-    <it.skipNetwork>false</it.skipNetwork>
-    <!-- The directory whose bin/java gives those tests their network. -->
-    <it.network>network</it.network>
-    <!-- True: leave out the tests that need strace and the permission to trace processes. -->
-    <it.skipStrace>false</it.skipStrace>
-    <!-- How long clients whose history is checked go on, at least; each round of faults takes about 15 s. -->
-    <it.historySeconds>10</it.historySeconds>
+    <!-- The directory of the class-data archives; empty for none. -->
+    <it.classArchives/>
   </properties>
 
   <dependencies>
@@ -104,7 +98,6 @@
     </profile>
     <profile>
       <id>proxy</id>
-      <activation><property><name>it.features</name></property></activation>
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-5.5.1-proxy</artifactId><version>${project.version}</version><type>pom</type>
@@ -118,7 +111,6 @@
     </profile>
     <profile>
       <id>kubernetes</id>
-      <properties><it.network>kubernetes</it.network></properties>
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-image</artifactId><version>${project.version}</version><type>pom</type>
@@ -131,14 +123,42 @@
       </dependencies>
     </profile>
     <profile>
-      <id>4.3.2</id>
-      <activation><property><name>it.ways</name></property></activation>
+      <id>nightly</id>
       <dependencies>
         <dependency>
           <groupId>io.mqcontroller</groupId><artifactId>mqcontroller-it-rocketmq-4.3.2</artifactId><version>${project.version}</version><type>pom</type>
           <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- Pays off from about ten clusters on. -->
+      <id>class-archives</id>
+      <properties><it.classArchives>${project.build.directory}/class-archives</it.classArchives></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>pre-integration-test</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <java classname="io.mqcontroller.it.suite.ClassArchiveTraining" classpathref="maven.test.classpath" fork="true"
+                          failonerror="true" timeout="900000">
+                      <jvmarg line="${test.jvm}"/>
+                      <sysproperty key="it.root" value="${project.basedir}/.."/>
+                      <sysproperty key="it.classArchives" value="${it.classArchives}"/>
+                    </java>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 
@@ -174,16 +194,17 @@
           <!-- Scenarios wait for much of their time, so several classes run side by side. -->
           <forkCount>${it.forks}</forkCount>
           <!-- They only start processes and watch them; the optimizing compiler would take the cores from those. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-          <!-- The longest class is the first one, so that no fork is left alone with it. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC @{coverage.agent}</argLine>
+          <jvm>${it.java}</jvm>
+          <environmentVariables>
+            <IT_JAVA_HOME>${java.home}</IT_JAVA_HOME>
+          </environmentVariables>
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <it.root>${project.basedir}/..</it.root>
             <it.controller>${it.controller}</it.controller>
             <it.release>${it.release}</it.release>
-            <it.patience>${it.patience}</it.patience>
-            <it.skipStrace>${it.skipStrace}</it.skipStrace>
-            <it.historySeconds>${it.historySeconds}</it.historySeconds>
+            <it.classArchives>${it.classArchives}</it.classArchives>
             <it.report>${project.build.directory}/failover-report.txt</it.report>
           </systemPropertyVariables>
         </configuration>
@@ -191,30 +212,16 @@
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
-              <excludedGroups>network, exclusive</excludedGroups>
+              <excludedGroups>exclusive</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- Tests that saturate the cores and the disk. A master beside them can miss its heartbeats, and is replaced. -->
+            <!-- Tests that depend on the product's default timeouts, or that saturate the machine, run alone. -->
             <id>exclusive</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>exclusive</groups>
+              <groups>(${it.tags}) &amp; (${it.only}) &amp; exclusive</groups>
               <forkCount>1</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Tests that pull cables, in a JVM with a network of its own. -->
-            <id>network</id>
-            <goals><goal>integration-test</goal></goals>
-            <configuration>
-              <skipITs>${it.skipNetwork}</skipITs>
-              <groups>network</groups>
-              <includes combine.self="override"><include>${it.networkIncludes}</include></includes>
-              <jvm>${project.basedir}/src/test/${it.network}/bin/java</jvm>
-              <environmentVariables>
-                <IT_JAVA_HOME>${java.home}</IT_JAVA_HOME>
-              </environmentVariables>
             </configuration>
           </execution>
         </executions>

@@ -12,8 +12,6 @@
   <description>Raft as a library: it knows nothing about brokers.</description>
 
   <properties>
-    <!-- True: leave out the tests that need strace and the permission to trace processes. -->
-    <it.skipStrace>false</it.skipStrace>
     <!-- At how many syncs a member is killed, for a long run: -Dcrash.points=400 -->
     <crash.points/>
     <!-- Size of the snapshot that no member can hold in memory: 128 MiB. -->
@@ -57,7 +55,6 @@
           <!-- A test named with -Dit.test may be one of another module. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
-            <it.skipStrace>${it.skipStrace}</it.skipStrace>
             <crash.points>${crash.points}</crash.points>
             <snapshot.bytes>${snapshot.bytes}</snapshot.bytes>
           </systemPropertyVariables>

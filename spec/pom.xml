@@ -12,27 +12,8 @@
   <name>spec</name>
   <description>The protocols in TLA+, and the test that lets TLC check them.</description>
 
-  <properties>
-    <!-- Large bounds are asked for by name: -Dspec.large=raft-large -->
-    <spec.large/>
-  </properties>
-
   <dependencies>
     <dependency><groupId>de.hhu.stups</groupId><artifactId>tlatools</artifactId><version>1.1.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <spec.large>${spec.large}</spec.large>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -32,14 +32,23 @@
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- As in the parent of the other modules, where the reasons stand. -->
-    <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</error.prone>
+    <errorprone.options>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryLambda:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:OFF</errorprone.options>
+    <!-- The linters take most of a build's time, so they run only with -Plint. The compiler's own warnings are always errors. -->
+    <error.prone>-proc:none</error.prone>
+    <spotless.check.skip>true</spotless.check.skip>
   </properties>
 
-  <!-- Laid out only on request: -Dit.ways=all, -Dit.features=all, -Pimage, -Pkubernetes. -->
   <profiles>
     <profile>
+      <id>lint</id>
+      <properties>
+        <error.prone>${errorprone.options}</error.prone>
+        <spotless.check.skip>false</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- The following are laid out only on request. -->
+    <profile>
       <id>proxy</id>
-      <activation><property><name>it.features</name></property></activation>
       <modules><module>5.5.1-proxy</module><module>grpc-driver</module></modules>
     </profile>
     <profile>
@@ -51,8 +60,7 @@
       <modules><module>5.5.1-proxy</module><module>grpc-driver</module></modules>
     </profile>
     <profile>
-      <id>4.3.2</id>
-      <activation><property><name>it.ways</name></property></activation>
+      <id>nightly</id>
       <modules><module>4.3.2</module></modules>
     </profile>
   </profiles>

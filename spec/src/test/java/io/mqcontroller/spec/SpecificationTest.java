@@ -2,11 +2,11 @@ package io.mqcontroller.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,15 +32,16 @@ class SpecificationTest {
         holds(Tlc.check(Path.of(""), module, configuration(model), ONE_CORE, MINUTES), leastStates);
     }
 
-    /** {@code -Dspec.large=MODEL} looks at a model with large bounds, which takes minutes or hours. */
+    /** {@code -Dspec.large=MODEL} chooses a model with still larger bounds, which takes minutes or hours. */
     @Test
+    @Tag("nightly")
     void holdsWithLargeBounds() throws IOException, InterruptedException {
-        String model = System.getProperty("spec.large", "");
-        assumeFalse(model.isEmpty(), "not asked for");
+        String model = System.getProperty("spec.large", "raft-three-terms");
         String module = model.startsWith("raft") ? "Raft" : "MasterElection";
         holds(Tlc.check(Path.of(""), module, configuration(model), Tlc.ALL_CORES, MINUTES_FOR_LARGE), 1);
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({
         "Raft, raft-from-figure-8,      CommitOldTermByCount,       LeaderCompleteness",

@@ -35,6 +35,8 @@ public final class TestCluster implements AutoCloseable {
     /** The group of the brokers, where no other name is given. */
     public static final String GROUP = "broker-a";
 
+    public static final String LONG_HEARTBEAT_TIMEOUT_MS = "15000";
+
     private final Builder builder;
     private final Path folder;
     private final ControllerCluster controllers;
@@ -131,7 +133,7 @@ public final class TestCluster implements AutoCloseable {
         public Builder longTimeouts() {
             controllerKeys.putAll(ControllerCluster.LONG_TIMEOUTS);
             return controllerKey("brokerConnectionLossGraceMs", "1000")
-                    .brokerKey("controllerHeartBeatTimeoutMills", "15000");
+                    .brokerKey("controllerHeartBeatTimeoutMills", LONG_HEARTBEAT_TIMEOUT_MS);
         }
 
         /** Where its processes run. */

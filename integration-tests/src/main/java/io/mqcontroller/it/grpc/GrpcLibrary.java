@@ -28,7 +28,7 @@ enum GrpcLibrary {
     static void install() {
         if (!Files.exists(MODULE.resolve("target/lib"))) {
             throw new IllegalStateException(
-                    "the gRPC clients are missing: run 'mvn -q -DskipTests -Dit.features=grpc package' first");
+                    "the gRPC clients are missing: run 'mvn -q -DskipTests -Pproxy package' first");
         }
         try {
             Files.createDirectories(NODE_DRIVER);

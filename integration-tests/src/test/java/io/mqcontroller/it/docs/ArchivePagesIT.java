@@ -10,10 +10,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in the archive are for operators, who have neither the sources nor Maven. */
+@Tag("basic")
 class ArchivePagesIT {
     @TempDir
     Path folder;

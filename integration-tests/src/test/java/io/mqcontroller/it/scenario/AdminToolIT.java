@@ -12,26 +12,30 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The real mqadmin prints with our controller what it prints with Apache's, but for addresses, epochs and times: both kinds
- * run, each with a group of two brokers, and get the same commands. {@code -Dit.mqadmin=all} for all releases.
+ * run, each with a group of two brokers, and get the same commands.
  */
 class AdminToolIT {
     private static final List<String> COMPARED_KEYS = List.of(
             "controllerDLegerGroup", "controllerDLegerSelfId", "enableElectUncleanMaster", "notifyBrokerRoleChanged");
 
-    static List<String> releases() {
-        String chosen = System.getProperty("it.mqadmin", Checkout.NEWEST_RELEASE);
-        return chosen.equals("all") ? List.of("5.3.3", Checkout.NEWEST_RELEASE) : List.of(chosen);
+    @Test
+    void printsTheSameAsWithApachesController() {
+        compare(Checkout.NEWEST_RELEASE);
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void printsTheSameAsWithApachesController(String release) {
+    @Test
+    @Tag("nightly")
+    void anOlderReleasePrintsTheSameToo() {
+        compare("5.3.3");
+    }
+
+    private static void compare(String release) {
         CompletableFuture<Map<String, String>> apaches =
                 CompletableFuture.supplyAsync(() -> AdminCommands.run(release, ControllerKind.APACHE_DLEDGER));
         Map<String, String> ours = AdminCommands.run(release, ControllerKind.OURS);

@@ -36,6 +36,19 @@ final class AgentFailover {
         failover.awaitElection(60);
     }
 
+    /** The leader logs the report only while the killed broker is still master, so no timeout has replaced it. */
+    static void killAndExpectTheCompanionsReport(TestCluster cluster, String title, boolean nothingLost) {
+        GroupView before = cluster.awaitAllInSync();
+        run(cluster, Fault.KILLED, title, nothingLost);
+        String report = "event=master_ended group=%s/%s broker=%d masterEpoch=%d"
+                .formatted(Broker.CLUSTER, cluster.groupName(), before.master().orElseThrow(), before.masterEpoch());
+        assertTrue(
+                cluster.controllers().nodes().stream()
+                        .flatMap(node -> node.process().lines().stream())
+                        .anyMatch(line -> line.endsWith(report)),
+                "no controller has logged " + report);
+    }
+
     /** A planned stop under an application that knows nothing of it: no send fails. */
     static void endUnderAnOrdinaryProducer(TestCluster cluster, String title) {
         try (Workload workload = Workload.startOrdinary(cluster, POLL_MS)) {
@@ -59,7 +72,6 @@ final class AgentFailover {
             Failover failover = new Failover(cluster, Fault.KILLED);
             failover.strike(() -> {});
             failover.awaitElection(60);
-            // They are passed on for RELAY_AT_STOP_MS only, and a busy machine takes twenty a second.
             workload.awaitMore(20);
             Report.line(title + ", master killed under a producer that does not look for the new one: elected after "
                     + failover.electedMs() + " ms, longest time between two acknowledgements "

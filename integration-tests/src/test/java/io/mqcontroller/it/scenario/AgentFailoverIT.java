@@ -13,22 +13,17 @@ import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.DirectLoad;
 import io.mqcontroller.it.load.Workload;
-import io.mqcontroller.it.operator.AdminTool;
-import io.mqcontroller.it.process.Checkout;
-import io.mqcontroller.it.remoting.Answer;
-import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Three controllers, two brokers with agents that acknowledge what both hold. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("exclusive")
 class AgentFailoverIT extends ClusterScenario {
     AgentFailoverIT() {
         super(TestCluster.of("agents")
@@ -36,68 +31,6 @@ class AgentFailoverIT extends ClusterScenario {
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000"));
-    }
-
-    @Test
-    @Order(1)
-    void messagesFlow() {
-        GroupView view = cluster.awaitAllInSync();
-        assertEquals(Set.of(1L, 2L), view.inSync());
-        try (Workload workload = Workload.start(cluster)) {
-            workload.awaitMore(100);
-            workload.finishAndCheck();
-        }
-    }
-
-    @Test
-    @Order(2)
-    void killedMasterIsReplacedAtOnce() {
-        AgentFailover.run(cluster, Fault.KILLED, "agents, all in sync", true);
-    }
-
-    /** After a failover, one connection is direct and the other is forwarded. */
-    @Test
-    void aConsumerWithTwoConnectionsGetsAllQueues() throws IOException {
-        int heartbeat = 34;
-        int listConsumers = 38;
-        String consumer =
-                """
-                {"clientID": "only", "consumerDataSet": [{"groupName": "twice", "consumeType": "CONSUME_PASSIVELY",
-                 "messageModel": "CLUSTERING"}]}
-                """;
-        try (RemotingClient first = new RemotingClient(cluster.master().address());
-                RemotingClient second = new RemotingClient(cluster.master().address())) {
-            for (RemotingClient connection : List.of(first, second)) {
-                assertEquals(
-                        0,
-                        Answer.of(connection.call(heartbeat, Map.of(), consumer, 30_000))
-                                .code());
-            }
-            Answer listed = Answer.of(first.call(listConsumers, Map.of("consumerGroup", "twice"), "", 30_000));
-            assertEquals(Map.of("consumerIdList", List.of("only")), listed.body());
-        }
-    }
-
-    /** The broker has no certificate until then, as RocketMQ's own has without any settings. */
-    @Test
-    void aClientThatSpeaksTlsIsServed() {
-        AdminTool admin = new AdminTool(
-                        Checkout.NEWEST_RELEASE,
-                        cluster.folder(),
-                        cluster.nameServer().address())
-                .withTls();
-        String address = cluster.master().address();
-        cluster.await(
-                "an answer over TLS",
-                60,
-                () -> admin.run("getBrokerConfig", "-b", address),
-                answer -> answer.contains("brokerClusterName"));
-    }
-
-    @Test
-    @Order(2)
-    void killedMastersPortGoesOnAnswering() {
-        AgentFailover.killUnderAProducerThatNeverLooks(cluster, "agents, all in sync");
     }
 
     @Test
@@ -125,14 +58,14 @@ class AgentFailoverIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
     @Order(5)
-    void withoutControllersNoSendFailsAndNothingIsSwitched() throws InterruptedException {
+    void withoutControllersNoSendFailsAndNothingIsSwitched() {
         GroupView before = cluster.awaitAllInSync();
         try (Workload workload = Workload.start(cluster)) {
             cluster.controllers().killAll();
             long goneAtMs = System.currentTimeMillis();
-            Thread.sleep(15_000);
+            // At most 100 a second, so this outlasts three leases.
+            workload.awaitMore(700);
             long backAtMs = System.currentTimeMillis();
             cluster.controllers().startAll();
             cluster.await("the controllers are ready", 60, cluster.controllers()::isReady);
@@ -148,7 +81,7 @@ class AgentFailoverIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     @Order(6)
     void masterThatDiesWhileTheControllersAreGoneIsReplacedWhenTheyAreBack() {
         GroupView before = cluster.awaitAllInSync();
@@ -202,7 +135,7 @@ class AgentFailoverIT extends ClusterScenario {
      * new epoch out, and the old master keeps what is nobody's.
      */
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
+    @Tag("nightly")
     @Order(8)
     void whatOnlyTheDeadMasterHeldIsCutOffWhenItIsBack() {
         try (DirectLoad load = DirectLoad.start(cluster)) {

@@ -11,9 +11,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The agent's jar lies on the class path of brokers that bring their own libraries: it must meet none of them. */
+@Tag("basic")
 class AgentJarIT {
     private static final Path JAR = Checkout.root().resolve("broker-agent/target/agent/mqcontroller-broker-agent.jar");
 

@@ -3,13 +3,14 @@ package io.mqcontroller.it.scenario;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Two brokers with agents that acknowledge what the master alone holds: an election waits for the end of the lease, but where the
  * master is known to have ended.
  */
+@Tag("exclusive")
 class AgentLeaseIT extends ClusterScenario {
     AgentLeaseIT() {
         super(TestCluster.of("lease")
@@ -19,8 +20,8 @@ class AgentLeaseIT extends ClusterScenario {
     }
 
     @Test
-    void killedMasterIsReplacedAtOnce() {
-        AgentFailover.run(cluster, Fault.KILLED, "agents, lease", false);
+    void killedMasterIsReplacedOnItsCompanionsReport() {
+        AgentFailover.killAndExpectTheCompanionsReport(cluster, "agents, lease", false);
     }
 
     @Test
@@ -29,19 +30,19 @@ class AgentLeaseIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "AgentFailoverIT has the like")
+    @Tag("nightly")
     void masterThatIsAskedToEndGivesItsRoleBackFirst() {
         AgentFailover.run(cluster, Fault.ENDED, "agents, lease", false);
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "AgentFailoverIT has the like")
+    @Tag("nightly")
     void plannedSwitchOverFailsNoSendAndLosesNothing() throws IOException {
         SwitchOver.run(cluster, "agents, lease");
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "AgentFailoverIT has the like")
+    @Tag("nightly")
     void plannedStopFailsNoSendOfAnOrdinaryProducer() {
         AgentFailover.endUnderAnOrdinaryProducer(cluster, "agents, lease");
     }

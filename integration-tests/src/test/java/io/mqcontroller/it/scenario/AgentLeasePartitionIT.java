@@ -8,8 +8,8 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.TwoSides;
 import io.mqcontroller.it.process.Host;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The master acknowledges what it alone has: only its lease keeps it from doing so beside its successor. */
 class AgentLeasePartitionIT extends AgentPartition {
@@ -25,14 +25,14 @@ class AgentLeasePartitionIT extends AgentPartition {
 
     /** The leader hears it for as long as its connection lasts, and answers in vain. */
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes 20 s")
+    @Tag("nightly")
     void masterThatDoesNotHearTheControllersIsReplaced() {
         isReplaced("the controllers, but is heard", old -> controllerHosts()
                 .forEach(controller -> network.cutOneWay(controller, old.host())));
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes 20 s")
+    @Tag("nightly")
     void masterCutOffFromTheLeaderOfTheControllersIsReplaced() {
         isReplaced(
                 "the leader of the controllers",

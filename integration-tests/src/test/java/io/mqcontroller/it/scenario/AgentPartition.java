@@ -8,13 +8,14 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.TwoSides;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Three controllers and two brokers with agents whose cables are pulled. Whatever is cut, the two never take writes at the same
  * time, and the group has a master again in the end.
  */
+@Tag("exclusive")
 abstract class AgentPartition extends NetworkScenario {
     private final boolean allInSync;
 
@@ -45,7 +46,7 @@ abstract class AgentPartition extends NetworkScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes 20 s")
+    @Tag("nightly")
     void masterCutOffFromTheControllersIsReplaced() {
         isReplaced("the controllers", old -> network.cut(old.host(), controllerHosts()));
     }

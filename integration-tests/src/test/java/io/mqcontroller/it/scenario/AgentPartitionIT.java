@@ -12,7 +12,6 @@ import io.mqcontroller.it.load.TwoSides;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The master acknowledges what all of the SyncStateSet have: nothing that was acknowledged is ever lost. */
 class AgentPartitionIT extends AgentPartition {
@@ -24,7 +23,6 @@ class AgentPartitionIT extends AgentPartition {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
     void withoutControllersTheMasterGoesOnAndTheSlaveIsNoMaster() throws InterruptedException {
         GroupView before = cluster.awaitAllInSync();
         Broker master = cluster.master();
@@ -32,7 +30,8 @@ class AgentPartitionIT extends AgentPartition {
         try (TwoSides sides = TwoSides.watch(cluster)) {
             cluster.controllers().killAll();
             long goneAtMs = System.currentTimeMillis();
-            TimeUnit.SECONDS.sleep(Long.getLong("it.outageSeconds", 20));
+            // At most 100 a second, so this outlasts three leases.
+            sides.awaitMore(master, 700);
             long killedAtMs = System.currentTimeMillis();
             List<Send> failed = sides.sends(master).stream()
                     .filter(send -> send.startMs() > goneAtMs && send.endMs() < killedAtMs && !send.isAcknowledged())

@@ -14,7 +14,6 @@ import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Two brokers with agents of which the slave falls behind, goes and comes back. The master stays master. */
 class AgentReplicationIT extends ClusterScenario {
@@ -22,6 +21,8 @@ class AgentReplicationIT extends ClusterScenario {
 
     AgentReplicationIT() {
         super(TestCluster.of("replication")
+                .longTimeouts()
+                .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("haMaxTimeSlaveNotCatchup", Long.toString(NOT_CATCH_UP_MS)));
@@ -63,7 +64,6 @@ class AgentReplicationIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
     void withTooFewInSyncReplicasSendsAreRefusedUntilTheSlaveIsBack() {
         GroupView before = cluster.awaitAllInSync();
         long master = before.master().orElseThrow();

@@ -16,9 +16,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * One of three brokers, which would be the first choice and has a small disk of its own, calls itself unfit to be master; the group
@@ -34,6 +34,7 @@ class AgentUnfitIT extends NetworkScenario {
 
     AgentUnfitIT() {
         super(TestCluster.of("agent-unfit")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -51,7 +52,7 @@ class AgentUnfitIT extends NetworkScenario {
 
     /** First: what matters is said in its log, which has to begin here. */
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
+    @Tag("nightly")
     @Order(1)
     void replicaWhoseTablesAreBehindIsMasterOnlyWhenNobodyElseCanBe() {
         Broker first = cluster.master();

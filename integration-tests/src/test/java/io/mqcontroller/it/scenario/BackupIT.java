@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** "Back up a group" and "Restore a group" of docs/maintenance.md, by the letter. */
-@EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
 class BackupIT extends UpgradeScenario {
     @Test
     void aGroupThatIsLostWholeComesBackAsItWasAtTheBackup() throws IOException {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames and requests that make no sense get an answer with a code or a closed connection, and hurt nobody else. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("basic")
 class BadInputIT {
     private Path folder;
     private ControllerCluster controllers;

@@ -21,8 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Runs a group whose brokers authenticate and authorize every request, those between agents too. */
 class BrokerAuthorizationIT {
@@ -42,6 +42,7 @@ class BrokerAuthorizationIT {
     @Test
     void messagesAndUsersSurviveFailoversBetweenBrokersOfBothKinds() throws Exception {
         try (TestCluster cluster = TestCluster.of("authorization")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -101,9 +102,11 @@ class BrokerAuthorizationIT {
 
     /** As ACL 1.0 is usually set up: the brokers have no credentials, and their address is in the global allow-list. */
     @Test
-    @EnabledIfSystemProperty(named = "it.release", matches = "5\\.3\\.[0-2]")
+    @Tag("nightly")
     void theAllowListOfAcl1ServesTheBrokersAndNoClient() throws Exception {
         try (TestCluster cluster = TestCluster.of("acl-1")
+                .longTimeouts()
+                .version("5.3.0")
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")

@@ -8,14 +8,13 @@ import io.mqcontroller.raft.process.Strace;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills new brokers as they begin to write one of their small files for the first time. They are master again after a restart. */
-@EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes minutes")
-@DisabledIfSystemProperty(named = "it.skipStrace", matches = "true")
+@Tag("nightly")
+@Tag("strace")
 class BrokerCrashIT {
     private static final int KILLED = 128 + 9;
 
@@ -23,7 +22,11 @@ class BrokerCrashIT {
 
     @BeforeAll
     static void startServers() {
-        servers = TestCluster.of("broker-crash").controllers(1).brokers(0).start();
+        servers = TestCluster.of("broker-crash")
+                .longTimeouts()
+                .controllers(1)
+                .brokers(0)
+                .start();
     }
 
     @AfterAll
@@ -50,6 +53,7 @@ class BrokerCrashIT {
             })
     void comesBack(String file) throws IOException {
         try (TestCluster lone = TestCluster.of("broker-crash")
+                .longTimeouts()
                 .group(file.replace('/', '-'))
                 .brokers(1)
                 .agents(1)

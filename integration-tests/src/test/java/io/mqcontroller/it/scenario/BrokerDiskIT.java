@@ -18,6 +18,7 @@ class BrokerDiskIT {
     @Test
     void nothingIsAcknowledgedForWhichThereIsNoRoom() {
         try (TestCluster cluster = TestCluster.of("full")
+                        .longTimeouts()
                         .controllers(1)
                         .brokers(1)
                         .agents(1)

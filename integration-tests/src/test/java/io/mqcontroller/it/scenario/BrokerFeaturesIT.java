@@ -5,18 +5,14 @@ import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.process.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Features of RocketMQ's broker beside the agent: a planned switch-over, a killed master and its return. {@code -Dit.features=all}
- * tries all, the names of some {@link Feature}s, parted by commas, only those; {@code -Dit.release} with another release.
+ * Features of RocketMQ's broker beside the agent: a planned switch-over, a killed master and its return.
  */
-@EnabledIfSystemProperty(named = "it.features", matches = ".+", disabledReason = "takes a minute for each feature")
+@Tag("nightly")
 class BrokerFeaturesIT {
     /** A feature, and the keys that switch it on. */
     enum Feature {
@@ -38,17 +34,12 @@ class BrokerFeaturesIT {
         }
     }
 
-    static Stream<Feature> features() {
-        List<String> wanted = List.of(System.getProperty("it.features").split(","));
-        return Arrays.stream(Feature.values()).filter(one -> wanted.contains("all") || wanted.contains(one.name()));
-    }
-
-    // The property may name only other tests, such as "grpc".
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("features")
+    @ParameterizedTest
+    @EnumSource
     void aMasterIsReplacedAndComesBack(Feature feature) throws IOException {
         Path tier = Folders.temporary("tier");
         TestCluster.Builder builder = TestCluster.of("feature")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")

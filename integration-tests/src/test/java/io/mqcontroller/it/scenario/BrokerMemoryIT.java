@@ -27,8 +27,12 @@ class BrokerMemoryIT {
     @Test
     void brokerEndsWhenAThreadDiesForWantOfIt() throws IOException {
         List<Socket> slaves = new ArrayList<>();
-        try (TestCluster cluster =
-                TestCluster.of("direct").controllers(1).brokers(1).agents(1).prepare()) {
+        try (TestCluster cluster = TestCluster.of("direct")
+                .longTimeouts()
+                .controllers(1)
+                .brokers(1)
+                .agents(1)
+                .prepare()) {
             Broker master = cluster.brokers().get(0);
             master.addJvmOption("-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
             cluster.heal();
@@ -53,6 +57,7 @@ class BrokerMemoryIT {
     @Test
     void brokerOf53WarmsItsFilesAndWritesThroughBuffersPastTheEndOfAFile() {
         try (TestCluster cluster = TestCluster.of("memory")
+                        .longTimeouts()
                         .version("5.3.3")
                         .controllers(1)
                         .brokers(1)

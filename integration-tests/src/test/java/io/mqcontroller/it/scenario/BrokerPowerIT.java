@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Machines lose their power soon after their brokers got a role, and come back. RocketMQ writes small files without syncing them, so
@@ -26,6 +25,7 @@ class BrokerPowerIT {
     @Test
     void brokersComeBackByThemselves() {
         TestCluster cluster = TestCluster.of("power")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -56,9 +56,10 @@ class BrokerPowerIT {
 
     /** The slave has the slower disk. It is back first, and is elected: what only the old master has is cut off then. */
     @Test
-    @DisabledIfSystemProperty(named = "it.skipStrace", matches = "true")
+    @Tag("strace")
     void withSyncFlushAGroupThatLosesItsPowerLosesNoMessage() throws IOException {
         TestCluster cluster = TestCluster.of("power-sync")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -97,6 +98,7 @@ class BrokerPowerIT {
     @Test
     void aMasterThatKnowsOfItsFailedDiskAcknowledgesNothing() {
         TestCluster cluster = TestCluster.of("failed-disk")
+                .longTimeouts()
                 .controllers(1)
                 .version("5.3.3")
                 .brokers(1)

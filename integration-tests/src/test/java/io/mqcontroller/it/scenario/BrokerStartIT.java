@@ -47,6 +47,7 @@ class BrokerStartIT {
     @Test
     void aSlaveWhoseSmallFilesWereEmptiedByAPowerCutIsInTheSetAgain() throws IOException {
         try (TestCluster cluster = TestCluster.of("power-cut")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")

@@ -12,15 +12,16 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A machine with twice the work that it bears keeps its masters: one group with the agent for each ack rule, under producers. */
-@EnabledIfSystemProperty(named = "busy.minutes", matches = "\\d+", disabledReason = "wants the whole machine")
+@Tag("nightly")
+@Tag("exclusive")
 class BusyMachineIT {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
-    private static final int MINUTES = Integer.getInteger("busy.minutes", 0);
-    private static final int BUSY_THREADS = Integer.getInteger("busy.threads", 2 * PROCESSORS);
+    private static final int MINUTES = Integer.getInteger("busy.minutes", 5);
+    private static final int BUSY_THREADS = 2 * PROCESSORS;
     /** What was sent is read back after so long, so that no history outgrows the heap. */
     private static final int MINUTES_OF_A_ROUND = 5;
 

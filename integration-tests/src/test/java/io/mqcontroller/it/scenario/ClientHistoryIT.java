@@ -21,15 +21,16 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clients register replicas, alter sets, designate masters and read, while leaders are killed, frozen, and slowed down: all that
  * they are told can have happened one call after another (C7), with nobody elected whom no client designated (C9).
  */
+@Tag("strace")
 class ClientHistoryIT {
     private static final long HISTORY_SECONDS = Long.getLong("it.historySeconds", 10);
-    private static final boolean WITHOUT_STRACE = Boolean.getBoolean("it.skipStrace");
     private static final int CALLS_BETWEEN = 200;
     private static final int PACE_MS = 5;
 
@@ -58,9 +59,9 @@ class ClientHistoryIT {
                 awaitMore(history);
                 killLeader(history);
                 freezeLeader(history);
-                if (!WITHOUT_STRACE) {
-                    slowLeaderDown(history);
-                }
+
+                slowLeaderDown(history);
+
                 Verdict verdict = history.finish();
                 assertTrue(verdict.isLinearizable(), verdict::toString);
                 assertTrue(history.changes() > CALLS_BETWEEN, () -> history.changes() + " changes");

@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Wall clocks jump and packets come late under brokers with the agent: neither causes an election, or loses a message. */
 @Tag("network")
-@EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes minutes")
+@Tag("nightly")
+@Tag("exclusive")
 class ClocksAndDelaysIT {
     /** Three seconds of sends: longer than a lease, or an election timeout. */
     private static final int SENDS = 300;

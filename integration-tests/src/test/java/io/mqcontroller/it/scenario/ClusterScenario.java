@@ -18,8 +18,13 @@ abstract class ClusterScenario {
 
     @BeforeAll
     void startCluster() {
-        cluster = builder.start();
+        cluster = builder.prepare();
+        beforeFirstStart();
+        cluster.heal();
     }
+
+    /** For settings that depend on the cluster's addresses. */
+    void beforeFirstStart() {}
 
     @AfterAll
     void stopCluster() {

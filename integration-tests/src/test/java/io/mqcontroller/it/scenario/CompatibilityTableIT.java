@@ -23,18 +23,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The table of RocketMQ's deployment document, a column a test: which brokers work with which name servers and controllers, and
- * whether their masters are replaced. {@code -Dit.columns=all} runs all; the name of a {@link Column}, only that.
+ * whether their masters are replaced.
  */
-@EnabledIfSystemProperty(named = "it.columns", matches = ".+", disabledReason = "takes some minutes")
+@Tag("nightly")
 class CompatibilityTableIT {
     private static final String OLD = "4.9.7";
     private static final String NEW = Checkout.NEWEST_RELEASE;
@@ -130,15 +129,8 @@ class CompatibilityTableIT {
         Folders.delete(folder);
     }
 
-    static List<Column> columns() {
-        String chosen = System.getProperty("it.columns");
-        return chosen.equals("all")
-                ? List.of(Column.values())
-                : Stream.of(chosen.split(",")).map(Column::valueOf).toList();
-    }
-
     @ParameterizedTest
-    @MethodSource("columns")
+    @EnumSource
     void brokersWorkAndSwitchAsTheTableSays(Column column) {
         startServers(column);
         String addresses = column.controllers ? controllers.addresses() : "127.0.0.1:" + Ports.free();

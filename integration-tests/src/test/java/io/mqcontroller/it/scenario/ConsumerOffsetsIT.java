@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * How far a group has read is known to the next master. Another release than the newest: {@code -Dit.rocketmq=5.3.3}; the offsets
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsumerOffsetsIT extends ClusterScenario {
-    private static final String VERSION = System.getProperty("it.rocketmq", Checkout.NEWEST_RELEASE);
+    private static final String VERSION = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
     private static final String TOPIC = "read";
     private static final String PROVIDERS = "org.apache.rocketmq.auth.";
     private static final String READERS = "readers";
@@ -57,6 +57,7 @@ class ConsumerOffsetsIT extends ClusterScenario {
 
     ConsumerOffsetsIT() {
         super(TestCluster.of("offsets")
+                .longTimeouts()
                 .version(VERSION)
                 .controllers(1)
                 .agents(2)
@@ -112,7 +113,7 @@ class ConsumerOffsetsIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     @Order(4)
     void plannedStopRepeatsNothing() {
         Set<String> sent = send();

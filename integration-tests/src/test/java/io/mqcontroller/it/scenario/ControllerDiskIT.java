@@ -31,7 +31,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -164,7 +163,7 @@ class ControllerDiskIT {
 
     @ParameterizedTest
     @CsvSource({"true, 9", "false, 1"})
-    @DisabledIfSystemProperty(named = "it.skipStrace", matches = "true")
+    @Tag("strace")
     void aControllerWhoseSyncFailsEndsAndTheOthersGoOn(boolean leads, int sync) throws IOException {
         ControllerNode victim = leads ? controllers.awaitLeader() : anyFollower();
         Strace strace = Strace.attach(victim.process().pid(), "error=EIO:when=" + sync);

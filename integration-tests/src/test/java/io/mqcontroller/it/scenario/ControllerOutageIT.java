@@ -12,17 +12,17 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.Workload;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Controllers come and go; the group does not mind. */
 class ControllerOutageIT extends ClusterScenario {
     ControllerOutageIT() {
-        super(TestCluster.of("outage").brokerKey("allAckInSyncStateSet", "true"));
+        super(TestCluster.of("outage").longTimeouts().brokerKey("allAckInSyncStateSet", "true"));
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     void lossOfAnyOneControllerIsHarmless() {
         GroupView before = cluster.awaitAllInSync();
         try (Workload workload = Workload.start(cluster)) {
@@ -39,7 +39,7 @@ class ControllerOutageIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     void lossOfTwoControllersStopsSwitchingAndNothingElse() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         ControllerNode leader = cluster.controllers().awaitLeader();

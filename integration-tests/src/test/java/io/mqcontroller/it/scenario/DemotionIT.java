@@ -13,8 +13,8 @@ import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * An unmodified master that lives is made slave while messages are pressed upon it. When its slave's replication connection
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * and acknowledges alone whatever comes until it is slave itself. No controller can prevent that; it can only tell the broker
  * soon. What always holds: nothing is lost but what was acknowledged in between.
  */
+@Tag("exclusive")
 class DemotionIT extends ClusterScenario {
     DemotionIT() {
         super(TestCluster.of("demotion")
@@ -45,7 +46,7 @@ class DemotionIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     void masterThatIsSwitchedUnderLoadLosesOnlyWhatItAcknowledgesBeforeItKnows() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         long slave = before.inSync().stream()

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** "From DLedger mode" of docs/upgrade.md, by the letter, under a producer and a consumer. */
-@EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
+@Tag("nightly")
 class DledgerUpgradeIT extends UpgradeScenario {
     @Test
     void whatWasConsumedIsLeftBehindAndNothingElse() throws IOException {

@@ -23,7 +23,11 @@ class FailedPromotionIT extends ClusterScenario {
     private OperatorCommand mqctl;
 
     FailedPromotionIT() {
-        super(TestCluster.of("failed-promotion").controllers(1).brokers(1).agents(1));
+        super(TestCluster.of("failed-promotion")
+                .longTimeouts()
+                .controllers(1)
+                .brokers(1)
+                .agents(1));
     }
 
     @Test

@@ -14,15 +14,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Three controllers, two brokers of one group that acknowledge what both hold. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("basic")
 class FailoverIT extends ClusterScenario {
     FailoverIT() {
         super(TestCluster.of("failover")
+                .longTimeouts()
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000"));
     }
@@ -60,13 +62,13 @@ class FailoverIT extends ClusterScenario {
 
     @Test
     @Order(3)
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     void frozenMasterIsReplacedWhenItsHeartbeatIsDueAndStepsDown() {
         BrokerFailover.run(cluster, Fault.FROZEN, "three controllers", () -> {});
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
+    @Tag("nightly")
     @Order(4)
     void masterAndControllerLeaderKilledTogether() {
         ControllerNode leader = cluster.controllers().awaitLeader();
@@ -75,7 +77,7 @@ class FailoverIT extends ClusterScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
+    @Tag("nightly")
     @Order(5)
     void frozenSlaveLeavesTheSyncStateSetAndComesBack() {
         GroupView before = cluster.awaitAllInSync();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class IdleThreadsIT {
     @Test
     void bothThreadsSleepAndDoTheirWork() {
-        try (TestCluster cluster = LaterMessages.servedBy(TestCluster.of("idle"))
+        try (TestCluster cluster = LaterMessages.servedBy(TestCluster.of("idle").longTimeouts())
                 .controllers(1)
                 .agents(2)
                 .brokerKey("transactionOpBatchInterval", "1")

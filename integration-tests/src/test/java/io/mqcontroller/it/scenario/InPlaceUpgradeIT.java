@@ -9,18 +9,25 @@ import io.mqcontroller.it.process.Folders;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** "From a master and its slave" of docs/upgrade.md and its rollback, by the letter, under a producer and a consumer. */
-@EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
 class InPlaceUpgradeIT extends UpgradeScenario {
     private Traffic traffic;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"4.9.7", Checkout.NEWEST_RELEASE})
-    void aPairGetsControllersAndGivesThemUp(String release) {
+    @Test
+    void aPairGetsControllersAndGivesThemUp() {
+        migrateAndRollBack(Checkout.NEWEST_RELEASE);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aPairOfRocketMq4GetsControllersAndGivesThemUp() {
+        migrateAndRollBack("4.9.7");
+    }
+
+    private void migrateAndRollBack(String release) {
         Broker oldMaster = plain(release, "master", 0, "ASYNC_MASTER");
         Broker oldSlave = plain(release, "slave", 1, "SLAVE");
         oldMaster.start();

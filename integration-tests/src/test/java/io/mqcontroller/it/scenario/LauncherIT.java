@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/mqcontroller} as operators use it, from the checkout and from the archive. */
+@Tag("basic")
 class LauncherIT {
     private static final long STOP_WITHIN_S = 5;
     private static final Map<String, String> SMALL = Map.of("JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");

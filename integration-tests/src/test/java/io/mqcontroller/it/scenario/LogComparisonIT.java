@@ -34,6 +34,7 @@ class LogComparisonIT extends ClusterScenario {
 
     LogComparisonIT() {
         super(TestCluster.of("compare")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")

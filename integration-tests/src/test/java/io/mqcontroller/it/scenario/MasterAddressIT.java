@@ -8,10 +8,11 @@ import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Clients know the master by an address that moves with it, and never look for another one. */
+@Tag("exclusive")
 class MasterAddressIT extends NetworkScenario {
     private static final long NEVER_MS = 600_000;
 
@@ -43,7 +44,7 @@ class MasterAddressIT extends NetworkScenario {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes half a minute")
+    @Tag("nightly")
     void aFrozenMasterIsNotMissed() {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();

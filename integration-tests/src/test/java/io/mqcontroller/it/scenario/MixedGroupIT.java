@@ -9,8 +9,8 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Checkout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Brokers with and without the agent in one group, and a group that moves from the one kind to the other and back. */
 class MixedGroupIT {
@@ -27,7 +27,7 @@ class MixedGroupIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
+    @Tag("nightly")
     void aGroupMovesToTheAgentAndBackBrokerByBrokerWithoutLosingAnything() {
         try (TestCluster cluster = mixed(Checkout.NEWEST_RELEASE, 0);
                 Workload workload = Workload.start(cluster)) {
@@ -48,7 +48,9 @@ class MixedGroupIT {
 
     private static TestCluster mixed(String version, int agents) {
         return TestCluster.of("mixed-" + version)
+                .longTimeouts()
                 .version(version)
+                .controllers(1)
                 .agents(agents)
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey(2, "useTLS", "true")

@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -36,8 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MqctlIT {
-    /** A machine that has much to do must not change the leader in the middle of what is looked at. */
-    private static final Map<String, String> UNHURRIED = Map.of("raftElectionTimeoutMs", "3000");
 
     private Path folder;
     private ControllerCluster controllers;
@@ -46,7 +43,7 @@ class MqctlIT {
     @BeforeAll
     void start(@TempDir Path ownFolder) {
         folder = ownFolder;
-        controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, UNHURRIED);
+        controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, ControllerCluster.LONG_TIMEOUTS);
         controllers.startAll();
         controllers.awaitLeader();
         // One is enough: it knows the others.

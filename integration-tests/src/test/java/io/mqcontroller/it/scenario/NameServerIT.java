@@ -37,6 +37,7 @@ class NameServerIT {
     @Test
     void controllersInNameServersSwitchMastersAndLosingMostCostsOnlyThat() throws IOException {
         try (TestCluster cluster = TestCluster.of("namesrv")
+                .longTimeouts()
                 .kind(ControllerKind.OURS_IN_NAME_SERVER)
                 .brokerKey("allAckInSyncStateSet", "true")
                 .start()) {

@@ -2,8 +2,8 @@ package io.mqcontroller.it.scenario;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Brokers of older releases, from registration to failover. */
 class OlderBrokersIT {
@@ -11,6 +11,7 @@ class OlderBrokersIT {
     @Test
     void theOldestRegisterAndFailOver() {
         try (TestCluster cluster = TestCluster.of("v5.1.4")
+                .longTimeouts()
                 .version("5.1.4")
                 .brokerKey("useTLS", "true")
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -21,9 +22,10 @@ class OlderBrokersIT {
 
     /** The oldest line of releases that the agent runs in. */
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes a minute")
+    @Tag("nightly")
     void agentsFailOver() {
         try (TestCluster cluster = TestCluster.of("agents-5.3.3")
+                .longTimeouts()
                 .version("5.3.3")
                 .controllers(1)
                 .agents(2)

@@ -46,11 +46,9 @@ class OperationsIT {
 
     @BeforeAll
     void start() {
-        // With these timeouts, a busy machine causes no election of its own.
         cluster = TestCluster.of("operations")
+                .longTimeouts()
                 .brokers(0)
-                .controllerKey("raftElectionTimeoutMs", "3000")
-                .brokerKey("controllerHeartBeatTimeoutMills", "15000")
                 .brokerKey("allAckInSyncStateSet", "false")
                 .brokerKey("flushDiskTyp", "SYNC_FLUSH")
                 .start();

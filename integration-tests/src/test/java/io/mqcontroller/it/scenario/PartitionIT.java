@@ -8,9 +8,11 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.TwoSides;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three controllers and two unmodified brokers whose cables are pulled. */
+@Tag("exclusive")
 class PartitionIT extends NetworkScenario {
     private static final int HEARTBEAT_TIMEOUT_MS = 3_000;
 

@@ -31,6 +31,7 @@ class PrometheusIT extends ClusterScenario {
 
     PrometheusIT() {
         super(TestCluster.of("prometheus")
+                .longTimeouts()
                 .agents(2)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "3000")
                 .controllerKey("consolePasswordFile", CONSOLE_PASSWORD_FILE.toString()));

@@ -9,15 +9,16 @@ import io.mqcontroller.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** RocketMQ's proxy in the process of a broker; {@code -Dit.features=all} runs this. */
-@EnabledIfSystemProperty(named = "it.features", matches = "all|proxy", disabledReason = "needs a larger installation")
+/** RocketMQ's proxy in the process of a broker. */
+@Tag("nightly")
 class ProxyIT {
     @Test
     void clientsOfTheProxyFollowTheMaster() throws IOException {
         try (TestCluster cluster = TestCluster.of("proxy")
+                .longTimeouts()
                 .version("5.5.1-proxy")
                 .controllers(1)
                 .agents(2)

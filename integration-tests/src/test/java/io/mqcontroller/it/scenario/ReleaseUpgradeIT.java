@@ -17,6 +17,7 @@ class ReleaseUpgradeIT {
     @Test
     void aRollingUpgradeUnderLoadFailsNoSend() {
         try (TestCluster cluster = TestCluster.of("release-upgrade")
+                        .longTimeouts()
                         .version("5.5.0")
                         .controllers(1)
                         .agents(2)

@@ -32,6 +32,7 @@ class ReplicaJoinIT extends ClusterScenario {
 
     ReplicaJoinIT() {
         super(TestCluster.of("join")
+                .longTimeouts()
                 .controllers(1)
                 .brokers(1)
                 .agents(1)

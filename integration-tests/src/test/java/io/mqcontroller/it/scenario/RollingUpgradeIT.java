@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** "Upgrade the brokers" of docs/maintenance.md, command by command: three groups on two machines, under an ordinary producer. */
-@EnabledIfSystemProperty(named = "it.rollingUpgrade", matches = "true", disabledReason = "takes some minutes")
+@Tag("nightly")
 class RollingUpgradeIT {
     private static final List<String> GROUPS = List.of(TestCluster.GROUP, "broker-b", "broker-c");
     private static final List<String> MACHINES = List.of("127.0.0.1", "127.0.0.2");
@@ -114,6 +114,7 @@ class RollingUpgradeIT {
     private void start(long holdMs) throws IOException {
         runbook = Files.readString(Checkout.root().resolve("docs/maintenance.md"));
         cluster = TestCluster.of("rolling")
+                .longTimeouts()
                 .brokers(1)
                 .agents(1)
                 .controllerKey("preferredMasterHoldMillis", Long.toString(holdMs))

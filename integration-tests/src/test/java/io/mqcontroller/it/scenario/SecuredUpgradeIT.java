@@ -12,21 +12,17 @@ import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Upgrades an older build that enforces authentication, node by node and under load. The Raft term changes only when the leader is
- * stopped, and the master only at the one switchover that the test asks for.
+ * stopped, and the master only at the one switchover that the test asks for. {@code .ci/nightly} provides the older build.
  */
-@EnabledIfSystemProperty(
-        named = "it.oldProduct",
-        matches = ".+",
-        disabledReason = "needs the directory of an older build")
+@Tag("nightly")
 class SecuredUpgradeIT {
     private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
     private static final Pattern TERM = Pattern.compile("\"term\" : (\\d+)");
@@ -36,6 +32,7 @@ class SecuredUpgradeIT {
     @Test
     void noElectionHappensThatNobodyAskedFor() throws IOException {
         try (TestCluster prepared = TestCluster.of("secured-upgrade")
+                .longTimeouts()
                 .version("5.5.0")
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -52,7 +49,7 @@ class SecuredUpgradeIT {
                 .controllerKey("authenticationWhitelist", "1004,1005,1006")
                 .prepare()) {
             cluster = prepared;
-            Product old = new Product(Path.of(System.getProperty("it.oldProduct")));
+            Product old = new Product(Checkout.root().resolve("target/previous-release"));
             cluster.controllers().nodes().forEach(node -> node.use(old));
             cluster.brokers().forEach(broker -> broker.use(old));
             cluster.heal();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SingleControllerIT extends ClusterScenario {
     SingleControllerIT() {
-        super(TestCluster.of("single").controllers(1).brokerKey("allAckInSyncStateSet", "true"));
+        super(TestCluster.of("single").longTimeouts().controllers(1).brokerKey("allAckInSyncStateSet", "true"));
     }
 
     @Test

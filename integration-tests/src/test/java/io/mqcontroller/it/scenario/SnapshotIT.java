@@ -16,15 +16,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose controllers lose all their stores is made anew from a file that an operator kept. */
 class SnapshotIT {
-    /** A machine that has much to do must not change the leader in the middle of what is looked at. */
-    private static final Map<String, String> UNHURRIED = Map.of("raftElectionTimeoutMs", "3000");
 
     private static final long AWAIT_S = 60;
 
@@ -33,7 +30,8 @@ class SnapshotIT {
 
     @Test
     void controllersThatLostEverythingGoOnFromASnapshotUnderHigherEpochs() throws IOException {
-        try (ControllerCluster controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, UNHURRIED)) {
+        try (ControllerCluster controllers =
+                new ControllerCluster(ControllerKind.OURS, 3, folder, ControllerCluster.LONG_TIMEOUTS)) {
             controllers.startAll();
             OperatorCommand mqctl =
                     new OperatorCommand(folder, controllers.addresses().replace(';', ','));

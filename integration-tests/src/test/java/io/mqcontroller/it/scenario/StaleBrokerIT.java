@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A broker without which its group has gone on tells consumers nothing by which they would go back. */
 class StaleBrokerIT {
@@ -51,6 +51,7 @@ class StaleBrokerIT {
     @BeforeEach
     void startGroup() throws IOException {
         cluster = TestCluster.of("stale")
+                .longTimeouts()
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
@@ -100,7 +101,7 @@ class StaleBrokerIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "it.long", matches = ".+", disabledReason = "takes most of a minute")
+    @Tag("nightly")
     void aSlaveThatHasLeftTheSyncStateSet() throws IOException {
         slave.process().freeze();
         commitAndEnd(master, slave.id().orElseThrow());

@@ -2,16 +2,15 @@ package io.mqcontroller.it.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ManagedProcess;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,18 +35,23 @@ class StoreReplicationIT {
             "--config=junit.jupiter.execution.parallel.config.strategy=fixed",
             "--config=junit.jupiter.execution.parallel.config.fixed.parallelism=8");
 
-    /** The releases side by side, for the same reason. */
     @Test
-    void storesOfTheseReleases(@TempDir Path folder) throws IOException {
-        Map<String, ManagedProcess> running = new TreeMap<>();
-        try {
-            for (String version : List.of("5.3.3", Checkout.NEWEST_RELEASE)) {
-                running.put(version, start(version, Files.createDirectory(folder.resolve(version))));
-            }
-            running.forEach((version, tests) ->
-                    assertEquals(0, tests.awaitExit(WITHIN_S), () -> version + "\n" + tests.tail(200)));
-        } finally {
-            running.values().forEach(ManagedProcess::close);
+    @Tag("basic")
+    void storesOfTheNewestRelease(@TempDir Path folder) {
+        run(Checkout.NEWEST_RELEASE, folder);
+    }
+
+    @Test
+    void storesOfAnOlderRelease(@TempDir Path folder) {
+        run("5.3.3", folder);
+    }
+
+    private static void run(String version, Path folder) {
+        try (ManagedProcess tests = start(version, folder)) {
+            assertEquals(0, tests.awaitExit(WITHIN_S), () -> version + "\n" + tests.tail(200));
+            tests.lines().stream()
+                    .filter(line -> line.contains("tests successful"))
+                    .forEach(line -> Report.line("stores of " + version + ": " + line));
         }
     }
 
@@ -71,9 +75,14 @@ class StoreReplicationIT {
                 "--include-classname=.*",
                 "--select-package=io.mqcontroller.agent.rocketmq",
                 "--include-tag=stores",
+                "--fail-if-no-tests",
                 "--details=tree",
                 "--disable-banner"));
         command.addAll(SIDE_BY_SIDE);
+        // The coverage agent, if this JVM has it.
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-javaagent:"))
+                .forEach(option -> command.add(1, option));
         return ManagedProcess.start("stores", folder, command, Map.of());
     }
 

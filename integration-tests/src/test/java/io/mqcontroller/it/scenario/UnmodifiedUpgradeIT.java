@@ -13,8 +13,8 @@ import io.mqcontroller.it.operator.OperatorCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A master and its slave without controllers get one, as unmodified brokers. The slave lacks the last messages, is started first, and
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 class UnmodifiedUpgradeIT extends PairUpgrade {
     @Test
-    @EnabledIfSystemProperty(named = "it.ways", matches = ".+", disabledReason = "takes some minutes")
+    @Tag("nightly")
     void replicaWithMessagesThatTheMasterLacksStaysOutAndSaysWhyUntilItCopiesEverything() throws IOException {
         leavePairWhoseSlaveLacksTheLastMessages();
         controllers.startAll();

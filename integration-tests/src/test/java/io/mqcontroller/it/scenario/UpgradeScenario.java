@@ -6,6 +6,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.GroupView;
@@ -85,6 +86,8 @@ abstract class UpgradeScenario {
                         controllers.addresses(),
                         "allAckInSyncStateSet",
                         "true",
+                        "controllerHeartBeatTimeoutMills",
+                        TestCluster.LONG_HEARTBEAT_TIMEOUT_MS,
                         "checkSyncStateSetPeriod",
                         "1000"));
     }

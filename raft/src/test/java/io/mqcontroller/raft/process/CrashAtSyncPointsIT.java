@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * kept ({@link Promises}).
  */
 @Execution(ExecutionMode.CONCURRENT)
-@DisabledIfSystemProperty(named = "it.skipStrace", matches = "true")
+@Tag("strace")
 class CrashAtSyncPointsIT {
     private static final int POINTS = Integer.getInteger("crash.points", 4);
     private static final int POINTS_WHILE_VOTING = 3;

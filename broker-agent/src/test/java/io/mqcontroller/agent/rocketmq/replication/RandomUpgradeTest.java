@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.apache.rocketmq.common.UtilAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,20 +21,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Brings two or three replicas with old logs under controllers in random order, with kills in between. The logs end
  * anywhere, part anywhere and have lost some of their oldest files: nothing is lost that the longest log had, and all
- * logs end alike. {@code -Dupgrades=200} tries so many seeds, {@code -Dseed=…} one.
+ * logs end alike. {@code -Dupgrades=200} tries so many seeds, {@code -Dseed=N} starts at N.
  */
 @Tag("stores")
 class RandomUpgradeTest {
-    static List<Long> seeds() {
-        Long only = Long.getLong("seed");
-        if (only != null) {
-            return List.of(only);
-        }
-        List<Long> seeds = new ArrayList<>();
-        for (long seed = 1; seed <= Integer.getInteger("upgrades", 5); seed++) {
-            seeds.add(seed);
-        }
-        return seeds;
+    static LongStream seeds() {
+        long first = Long.getLong("seed", 1);
+        return LongStream.range(first, first + Integer.getInteger("upgrades", 5));
     }
 
     @ParameterizedTest

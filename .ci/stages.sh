@@ -1,0 +1,111 @@
+# Runs the stages of .ci/run and .ci/nightly, and installs what they need. A stage NAME is a function stage_NAME, with underscores
+# for dashes.
+# shellcheck shell=bash
+
+PATH=$PATH:$PWD/target/tools/bin
+
+# Sets "missing" to the packages whose commands are not installed.
+find_missing() { # COMMAND[:PACKAGE]...
+    local program
+    missing=()
+    for program; do
+        command -v "${program%:*}" > /dev/null || missing+=("${program#*:}")
+    done
+}
+
+need() { # COMMAND[:DEBIAN_PACKAGE]...
+    find_missing "$@"
+    if ((${#missing[@]} > 0)); then
+        apt-get update -qq
+        DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "${missing[@]}"
+    fi
+}
+
+# For programs that Debian does not package.
+need_from_conda() { # COMMAND[:PACKAGE]...
+    local action=create
+    find_missing "$@"
+    ((${#missing[@]} > 0)) || return 0
+    if ! command -v micromamba > /dev/null; then
+        echo "missing: ${missing[*]}. Install them, or install micromamba, which takes them from conda-forge." >&2
+        return 1
+    fi
+    [[ -d target/tools ]] && action=install
+    micromamba "$action" --yes --quiet --prefix "$PWD/target/tools" --channel conda-forge "${missing[@]}"
+}
+
+need_for_scenarios() {
+    need prometheus chromium certutil:libnss3-tools curl openssl ip:iproute2 arping:iputils-arping nft:nftables strace mkfs.xfs:xfsprogs
+}
+
+# Runs the build up to "verify". The suffix keeps the reports of a class that runs more than once.
+verify() { # OPTION...
+    local reuse=()
+    # Maven's change detection would compile everything again.
+    [[ -e $scratch/built ]] && reuse=(-Dmaven.compiler.useIncrementalCompilation=false)
+    mvn -B -ntp verify "-Dsurefire.reportNameSuffix=$stage-$SECONDS" "${reuse[@]}" "$@" && touch "$scratch/built"
+}
+
+# Copies the working tree without its build output.
+copy_sources() { # DIRECTORY
+    mkdir -p "$1"
+    git ls-files -z --cached --others --exclude-standard | tar --null --files-from=- --ignore-failed-read -c | tar -x -C "$1"
+}
+
+# Sets "selected" to the named stages, or to all of "stages".
+# shellcheck disable=SC2034,SC2154
+select_stages() { # [--list | STAGE...]
+    local name
+    if [[ ${1-} == --list ]]; then
+        printf '%s\n' "${stages[@]}"
+        exit
+    fi
+    for name; do
+        if [[ " ${stages[*]} " != *" $name "* ]]; then
+            echo "unknown stage \"$name\"; expected --list, or any of: ${stages[*]}" >&2
+            exit 2
+        fi
+    done
+    selected=("$@")
+    (($# > 0)) || selected=("${stages[@]}")
+    scratch=$(mktemp -d)
+    trap 'rm -rf "$scratch"' EXIT
+    touch "$scratch/started"
+    rm -rf integration-tests/target/{failover-report.txt,failures}
+    need git javac:openjdk-17-jdk-headless mvn:maven
+    mvn -B -version
+}
+
+# A stage stops at its first error. The following stages still run.
+run_stage() { # STAGE
+    local stage=$1 began=$SECONDS status result=passed
+    echo "== stage $stage"
+    set +e
+    (
+        set -e
+        "stage_${stage//-/_}"
+    )
+    status=$?
+    set -e
+    ((status == 0)) || result=FAILED
+    printf '%-18s %s after %d s\n' "$stage" "$result" $((SECONDS - began)) | tee -a "$scratch/results"
+}
+
+# Prints the measurements and results, and fails if a stage has failed.
+summarize() {
+    local classes=$scratch/classes
+    find . -path '*/target/*-reports/*.txt' -newer "$scratch/started" -exec sed -n '/^Tests run/p' {} + > "$classes"
+    if [[ -f integration-tests/target/failover-report.txt ]]; then
+        echo "== measurements"
+        cat integration-tests/target/failover-report.txt
+    fi
+    echo "== slowest classes"
+    sed -E 's/.*Time elapsed: ([0-9,]+).* in (.*)/\1 \2/; s/,//' "$classes" | sort -rn | awk 'NR <= 20 { printf "%5d s  %s\n", $1, $2 }'
+    echo "== classes with failed or skipped tests"
+    sed '/Failures: 0, Errors: 0, Skipped: 0,/d' "$classes"
+    echo "== stages, after $((SECONDS / 60)) min $((SECONDS % 60)) s"
+    cat "$scratch/results"
+    awk -F'[:,]' '{ run += $2; failed += $4 + $6; skipped += $8 }
+        END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$classes"
+    ! grep -q FAILED "$scratch/results"
+}

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.lifecycle.TemporaryRejections;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Folders;
@@ -52,7 +53,7 @@ class BackupIT extends UpgradeScenario {
         Folders.delete(two.store());
         await(
                 "nobody is taken for alive any more",
-                () -> mqctl("group", "clean", GROUP, "--all", "--yes").exitCode() == 0);
+                () -> TemporaryRejections.CLEAN.isAccepted(mqctl("group", "clean", GROUP, "--all", "--yes")));
         copy(backup, slave.store());
         Files.delete(slave.store().resolve("brokerIdentity"));
         slave.start();

@@ -10,6 +10,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Product;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -21,9 +21,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster is closed while it works: who belongs to it notices nothing, and who does not can do nothing any more. */
+@Tag("exclusive")
 class SecurityIT {
     private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
     /** By which this test looks at groups. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.client;
 
+import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ManagedProcess;
@@ -14,6 +15,7 @@ public final class ClientProcess implements AutoCloseable {
     private static final int TOPIC_TRIES = 3;
 
     private final ManagedProcess process;
+    private final ParsedOutput<Send> sends = new ParsedOutput<>(this::lines, Send::parse);
 
     private ClientProcess(String name, Path folder, String... arguments) {
         List<String> command = ApacheCommand.driver(
@@ -130,11 +132,6 @@ public final class ClientProcess implements AutoCloseable {
         return new ClientProcess("consumer-" + group, folder, "consume", nameServer, topic, group, "500", mode);
     }
 
-    /** Sends messages that the broker delivers later until it gets a line of input, and consumes them until {@link #finish}. */
-    public static ClientProcess later(Path folder, String nameServer, String topic) {
-        return new ClientProcess("later-" + topic, folder, "later", nameServer, topic);
-    }
-
     /** Reads all of a topic once; the lines it printed, and what it was doing if it did not come to an end. */
     public static List<String> read(Path folder, String nameServer, String topic) {
         return ClientErrands.run(folder, 60, "read", nameServer, topic, "40000");
@@ -143,6 +140,11 @@ public final class ClientProcess implements AutoCloseable {
     /** The report so far. */
     public List<String> lines() {
         return process.lines();
+    }
+
+    /** The sends that it has reported so far. */
+    public List<Send> sends() {
+        return sends.get();
     }
 
     /** Lets the client finish what it has begun and end. */

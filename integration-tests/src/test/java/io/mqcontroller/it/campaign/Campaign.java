@@ -1,7 +1,12 @@
 package io.mqcontroller.it.campaign;
 
+import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.campaign.Outcome.GroupOutcome;
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.DeliveryChecker;
+import io.mqcontroller.it.delivery.EventTable;
+import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.load.TwoSides;
@@ -75,6 +80,7 @@ final class Campaign {
             return;
         }
         phase("works");
+        long beginMs = System.currentTimeMillis();
         Incidents incidents = Incidents.run(cluster, plan.incidents());
         story.addAll(incidents.story());
         struck.addAll(incidents.struck());
@@ -90,12 +96,14 @@ final class Campaign {
             TwoSides sides = clients.sides().get(i);
             check("the group acknowledges", () -> sides.awaitMore(MORE));
         }
+        EventWindow window = new EventWindow("seed " + plan.seed(), beginMs, beginMs, System.currentTimeMillis());
         clients.stopSending();
         phase("gets no messages any more");
         for (int i = 0; i < plan.groups().size(); i++) {
             groups.add(checkMessages(i));
         }
         checkConsumers();
+        clients.application().ifPresent(application -> checkApplication(application, window));
         checkControllers();
         for (Path folder : cluster.folders().values()) {
             InternalErrors.in(folder).forEach(error -> violations.add("an internal error in " + error));
@@ -194,14 +202,25 @@ final class Campaign {
                                     .findFirst(),
                             Optional::isEmpty));
         }
-        clients.later()
-                .ifPresent(later -> check(
-                        "delayed messages, transactions and retries are consumed",
-                        plan.strikes(IncidentKind.Lane.CLOCKS) ? later::awaitAllThatNoClockHoldsUp : later::awaitAll));
+
         long stepBackMs = traffic.longestStepBackMs(plan.names(GroupPlan::allHaveAgents));
         if (stepBackMs > REPEATED_WITHIN_MS) {
             violations.add("a consumer was told again what it had heard " + stepBackMs + " ms before the last message");
         }
+    }
+
+    /** Overlapping faults may fail sends, repeat messages and outlast a queue's lock, so those are only reported. */
+    private void checkApplication(ReferenceApplication application, EventWindow window) {
+        boolean clocksJumped = plan.strikes(IncidentKind.Lane.CLOCKS);
+        check(
+                "the reference application receives every kind of message",
+                () -> application.awaitAllDeliveredExcept(receipt -> clocksJumped && receipt.dependsOnBrokerClock()));
+        DeliveryChecker checker = application.checker();
+        System.out.println(
+                "CAMPAIGN the reference application saw:\n" + EventTable.of(checker.reports(List.of(window))));
+        checker.violations(Check.REORDERED, Check.PHANTOM).stream()
+                .findFirst()
+                .ifPresent(first -> violations.add("the reference application saw " + first));
     }
 
     private void checkControllers() throws InterruptedException {

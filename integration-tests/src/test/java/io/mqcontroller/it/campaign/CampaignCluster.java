@@ -1,5 +1,6 @@
 package io.mqcontroller.it.campaign;
 
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.campaign.GroupPlan.ReplicaPlan;
@@ -11,7 +12,6 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
-import io.mqcontroller.it.load.LaterMessages;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Placement;
@@ -80,7 +80,7 @@ final class CampaignCluster implements AutoCloseable {
     }
 
     private TestCluster prepare(GroupPlan group) {
-        TestCluster.Builder builder = LaterMessages.servedBy(TestCluster.of(group.name()))
+        TestCluster.Builder builder = ShortTimers.brokers(TestCluster.of(group.name()))
                 .group(group.name())
                 .brokers(group.replicas().size())
                 .placement(placement)

@@ -1,9 +1,11 @@
 package io.mqcontroller.it.campaign;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.calls.ClientHistory;
 import io.mqcontroller.it.client.ClientProcess;
-import io.mqcontroller.it.load.LaterMessages;
+import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.load.Traffic;
 import io.mqcontroller.it.load.TwoSides;
 import java.io.IOException;
@@ -11,13 +13,11 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** All clients of one run, which work whatever happens to the servers. */
 final class Clients implements AutoCloseable {
     private static final String ORDERS = "orders";
-    private static final String LATER = "later";
     private static final int SENDS_PER_S = 30;
     private static final int ORDERS_PER_S = 10;
     private static final int CALLS_EVERY_MS = 50;
@@ -29,7 +29,7 @@ final class Clients implements AutoCloseable {
     private final CampaignCluster cluster;
     private final List<TwoSides> sides = new ArrayList<>();
     private Optional<Traffic> traffic = Optional.empty();
-    private Optional<LaterMessages> later = Optional.empty();
+    private Optional<ReferenceApplication> application = Optional.empty();
     private Optional<ClientHistory> history = Optional.empty();
 
     Clients(Plan plan, CampaignCluster cluster) {
@@ -45,13 +45,13 @@ final class Clients implements AutoCloseable {
             int largeBytes = hasNewAgents.test(plan.groups().get(i)) ? LARGE_BYTES : 0;
             sides.add(TwoSides.watch(cluster.groups().get(i), SENDS_PER_S, largeBytes));
         }
-        createTopic(ORDERS, group -> true);
+        createTopic(ORDERS);
         traffic = Optional.of(new Traffic(cluster.folder(), cluster.nameServer(), ORDERS, ORDERS_PER_S));
         Predicate<GroupPlan> losesNothing = hasNewAgents.and(GroupPlan::losesNothing);
         if (!plan.names(losesNothing).isEmpty()) {
-            createTopic(LATER, losesNothing);
-            later = Optional.of(new LaterMessages(cluster.groups().get(0), LATER));
-            later.get().awaitMore(1);
+            application = Optional.of(ReferenceApplication.start(
+                    cluster.groups().get(0), plan.names(losesNothing), "shop", ShortTimers.CLIENTS));
+            application.get().awaitAcknowledged(MessageKind.SYNC, 1);
         }
         // Strangers can't change anything in a closed cluster, and Apache's controllers give other answers.
         if (!plan.closed() && cluster.controllers().kind().isOurs()) {
@@ -63,10 +63,8 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private void createTopic(String topic, Predicate<GroupPlan> wanted) {
-        Set<String> names = plan.names(wanted);
+    private void createTopic(String topic) {
         List<String> brokers = cluster.groups().stream()
-                .filter(group -> names.contains(group.groupName()))
                 .flatMap(group -> group.brokers().stream())
                 .map(Broker::address)
                 .toList();
@@ -84,8 +82,8 @@ final class Clients implements AutoCloseable {
     }
 
     /** In groups that promise to lose nothing, if there are any. */
-    Optional<LaterMessages> later() {
-        return later;
+    Optional<ReferenceApplication> application() {
+        return application;
     }
 
     /** Of groups that are simulated. */
@@ -95,7 +93,7 @@ final class Clients implements AutoCloseable {
 
     /** Nothing is sent after this. */
     void stopSending() {
-        later.ifPresent(LaterMessages::stopSending);
+        application.ifPresent(ReferenceApplication::stopSending);
         traffic().stopSending();
         sides.forEach(TwoSides::finish);
     }
@@ -103,7 +101,7 @@ final class Clients implements AutoCloseable {
     @Override
     public void close() {
         history.ifPresent(ClientHistory::close);
-        later.ifPresent(LaterMessages::close);
+        application.ifPresent(ReferenceApplication::close);
         traffic.ifPresent(Traffic::close);
         sides.forEach(TwoSides::close);
     }

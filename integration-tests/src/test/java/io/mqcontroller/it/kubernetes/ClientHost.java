@@ -9,7 +9,7 @@ import io.mqcontroller.it.process.ManagedProcess;
  * @param java the command that starts a JVM there, with its options
  */
 record ClientHost(Shell shell, String name, String java) {
-    private static final String OPTIONS = " -Xmx128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ";
+    private static final String OPTIONS = " -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ";
     private static final String MODULES = "\"$ROOT\"/integration-tests/rocketmq/";
 
     /** The Pod is in another namespace than the release, and sees the checkout. */

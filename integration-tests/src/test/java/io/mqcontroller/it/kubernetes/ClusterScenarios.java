@@ -2,15 +2,25 @@ package io.mqcontroller.it.kubernetes;
 
 import static io.mqcontroller.it.kubernetes.HelmRelease.UPGRADE;
 import static io.mqcontroller.it.kubernetes.HelmRelease.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.DeliveryChecker;
+import io.mqcontroller.it.delivery.EventTable;
+import io.mqcontroller.it.delivery.EventWindow;
+import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -30,7 +40,10 @@ abstract class ClusterScenarios {
 
     final Shell shell;
     final HelmRelease release;
-    final List<Application> applications = new ArrayList<>();
+    /** By the name of the host, which is also that of the topic. */
+    private final Map<String, ReferenceApplication> applications = new LinkedHashMap<>();
+
+    private final List<EventWindow> events = new ArrayList<>();
     private final String variant;
 
     ClusterScenarios(String variant) {
@@ -41,10 +54,16 @@ abstract class ClusterScenarios {
 
     final void startApplications(String nameServer, ClientHost... hosts) {
         for (ClientHost host : hosts) {
-            createTopic(host.name());
-            applications.add(new Application(host, nameServer));
+            applications.put(
+                    host.name(),
+                    new ReferenceApplication(
+                            host.client("application " + nameServer + " " + host.name() + " broker-a")));
         }
-        applications.forEach(Application::awaitProgress);
+        applications.values().forEach(ReferenceApplication::awaitBalanced);
+    }
+
+    final void awaitFlow() {
+        applications.values().forEach(ReferenceApplication::awaitFlow);
     }
 
     private void createTopic(String topic) {
@@ -56,8 +75,19 @@ abstract class ClusterScenarios {
     @AfterAll
     final void nothingAcknowledgedIsLost() {
         try (release) {
-            applications.forEach(Application::close);
-            applications.forEach(Application::assertNothingLost);
+            applications.values().forEach(ReferenceApplication::stopSending);
+            assertAll(applications.entrySet().stream().map(entry -> () -> finish(entry.getKey(), entry.getValue())));
+        }
+    }
+
+    private void finish(String host, ReferenceApplication application) {
+        try (application) {
+            DeliveryChecker checker = application.finish();
+            Report.line("kubernetes " + variant + ", client " + host + ":\n" + EventTable.of(checker.reports(events)));
+            assertEquals(List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            application
+                    .readTopics()
+                    .forEach(topic -> assertEquals(List.of(), NothingAcknowledgedIsLost.unevenOffsets(topic)));
         }
     }
 
@@ -113,7 +143,7 @@ abstract class ClusterScenarios {
                 // The node keeps its carrier, so it learns nothing from its own interface.
                 failOver("ip link set " + master.node() + " nomaster");
                 assertAbandonsItsRegistration(master);
-                applications.forEach(Application::awaitProgress);
+                awaitFlow();
             } finally {
                 shell.run("ip link set " + master.node() + " master hub");
             }
@@ -192,10 +222,18 @@ abstract class ClusterScenarios {
         await("the Service has a new master").until(() -> release.masterEpoch() > epoch);
     }
 
+    /** No plain synchronous send may fail. The client retries other kinds less or not at all, so their failures are only reported. */
     final void planned(String name, Runnable event) {
         long sinceMs = System.currentTimeMillis();
         measure(name, event);
-        applications.forEach(application -> assertEquals(List.of(), application.failedSince(sinceMs)));
+        assertEquals(
+                List.of(),
+                applications.values().stream()
+                        .flatMap(application -> application.sends().stream())
+                        .filter(send -> send.endMs() >= sinceMs
+                                && !send.isAcknowledged()
+                                && MessageKind.of(send.key()) == MessageKind.SYNC)
+                        .toList());
     }
 
     /** The figures cover the time until every Pod is ready again. */
@@ -203,10 +241,10 @@ abstract class ClusterScenarios {
         long sinceMs = System.currentTimeMillis();
         event.run();
         release.awaitReady();
-        applications.forEach(Application::awaitProgress);
-        long seconds = (System.currentTimeMillis() - sinceMs) / 1_000;
-        applications.forEach(application -> Report.line("kubernetes " + variant + " " + name + " "
-                + application.figuresSince(sinceMs) + " took=" + seconds + "s"));
+        awaitFlow();
+        long endMs = System.currentTimeMillis();
+        events.add(new EventWindow(name, sinceMs, sinceMs, endMs));
+        Report.line("kubernetes " + variant + " " + name + " took=" + (endMs - sinceMs) / 1_000 + "s");
     }
 
     static void assertContains(String expected, String text) {

@@ -55,7 +55,7 @@ class DefaultsOnKubernetes extends ClusterScenarios {
                 await("the former master is back")
                         .untilAsserted(() -> assertEquals("ok", release.probe(master, "/readyz")));
                 awaitRoute(successor.ip());
-                applications.forEach(Application::awaitProgress);
+                awaitFlow();
                 assertEquals(master.name(), release.master().name());
             } finally {
                 shell.run("iptables -D" + rule);

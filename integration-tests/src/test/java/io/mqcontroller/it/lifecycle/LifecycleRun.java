@@ -4,10 +4,13 @@ import static io.mqcontroller.it.lifecycle.OperatedGroup.WITHIN_SECONDS;
 import static io.mqcontroller.it.lifecycle.OperatedGroup.filesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.campaign.Evidence;
 import io.mqcontroller.it.campaign.InternalErrors;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Carries out a {@link LifecyclePlan} on real processes. The steps and the logs of a failed run are kept. */
 final class LifecycleRun {
@@ -41,17 +45,26 @@ final class LifecycleRun {
     }
 
     static void run(LifecyclePlan plan) throws IOException {
+        run(plan, run -> {});
+    }
+
+    /** The application starts after the plan, whose steps expire and truncate messages on purpose. */
+    static void runAndServeApplication(LifecyclePlan plan) throws IOException {
+        run(plan, LifecycleRun::serveApplication);
+    }
+
+    private static void run(LifecyclePlan plan, Consumer<LifecycleRun> lastStep) throws IOException {
         try (OperatedGroup group = new OperatedGroup(LifecyclePlan.isAsynchronous(plan.seed()))) {
             LifecycleRun run = new LifecycleRun(group);
             try {
-                run.play(plan);
+                run.play(plan, lastStep);
             } catch (AssertionError | IOException | RuntimeException e) {
                 throw run.failure(plan, e);
             }
         }
     }
 
-    private void play(LifecyclePlan plan) throws IOException {
+    private void play(LifecyclePlan plan, Consumer<LifecycleRun> lastStep) throws IOException {
         note("seed " + plan.seed() + ": a group of " + plan.replicas());
         group.form(plan.replicas());
         applications.setUp();
@@ -59,8 +72,23 @@ final class LifecycleRun {
             note(step.toString());
             take(step);
         }
+        lastStep.accept(this);
         note("end");
         assertEquals(List.of(), InternalErrors.in(cluster.folder()));
+    }
+
+    /** Every replica is master once, with the store that the plan has left it. */
+    private void serveApplication() {
+        note("the reference application");
+        try (ReferenceApplication application = ReferenceApplication.start(cluster, "shop", ShortTimers.CLIENTS)) {
+            application.awaitBalanced();
+            for (Broker slave : group.slaves()) {
+                group.awaitAllInSync();
+                group.switchOver(slave);
+                application.awaitFlow();
+            }
+            assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+        }
     }
 
     private void take(Step step) throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.check.ConsumerOffsets;
 import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.client.ParsedOutput;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ public final class Traffic implements AutoCloseable {
 
     private final ClientProcess producer;
     private final ClientProcess consumer;
+    private final ParsedOutput<String> received;
 
     public Traffic(Path folder, String nameServers, String topic) {
         this(folder, nameServers, topic, PER_SECOND);
@@ -26,11 +28,12 @@ public final class Traffic implements AutoCloseable {
 
     public Traffic(Path folder, String nameServers, String topic, int perSecond) {
         consumer = ClientProcess.consumer(folder, nameServers, topic, "reader-of-" + topic);
+        received = new ParsedOutput<>(consumer::lines, Traffic::receivedKeys);
         producer = ClientProcess.ordinaryProducer(folder, nameServers, topic, topic, perSecond, 1_000);
     }
 
     public List<Send> sends() {
-        return Send.parse(producer.lines());
+        return producer.sends();
     }
 
     public long acknowledged() {
@@ -44,7 +47,11 @@ public final class Traffic implements AutoCloseable {
     }
 
     private List<String> received() {
-        return consumer.lines().stream()
+        return received.get();
+    }
+
+    private static List<String> receivedKeys(List<String> lines) {
+        return lines.stream()
                 .filter(line -> line.startsWith("RECV "))
                 .map(line -> line.split(" ")[2])
                 .toList();

@@ -106,7 +106,7 @@ public final class Workload implements AutoCloseable {
     }
 
     public List<Send> sends() {
-        return Send.parse(producer.lines());
+        return producer.sends();
     }
 
     public long acknowledged() {

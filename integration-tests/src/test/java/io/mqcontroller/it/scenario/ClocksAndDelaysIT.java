@@ -2,14 +2,17 @@ package io.mqcontroller.it.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.delivery.Receipt;
 import io.mqcontroller.it.fault.DelayLine;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
-import io.mqcontroller.it.load.LaterMessages;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Host;
 import java.time.Duration;
@@ -63,19 +66,18 @@ class ClocksAndDelaysIT {
     void timedMessagesAreDeliveredAfterAMasterWhoseClockWasAhead() {
         try (Network network = Network.open();
                 WallClocks clocks = new WallClocks();
-                TestCluster cluster = LaterMessages.servedBy(builder)
+                TestCluster cluster = ShortTimers.brokers(builder)
                         .controllers(1)
                         .placement(clocks.on(network.hostForEach()))
                         .start();
-                LaterMessages later = LaterMessages.start(cluster, "later")) {
+                ReferenceApplication later = ReferenceApplication.start(cluster, "later", ShortTimers.CLIENTS)) {
             clocks.set(cluster.master().host(), Duration.ofHours(1));
-            later.awaitMore(100);
+            later.awaitAcknowledged(MessageKind.TIMED, 20);
 
             AgentFailover.killMaster(cluster);
 
-            later.awaitMore(50);
-            later.stopSending();
-            later.awaitAllThatNoClockHoldsUp();
+            later.awaitAcknowledged(MessageKind.TIMED, 10);
+            later.awaitAllDeliveredExcept(Receipt::dependsOnBrokerClock);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.mqcontroller.it.scenario;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.LaterMessages;
+import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class IdleThreadsIT {
     @Test
     void bothThreadsSleepAndDoTheirWork() {
-        try (TestCluster cluster = LaterMessages.servedBy(TestCluster.of("idle").longTimeouts())
+        try (TestCluster cluster = ShortTimers.brokers(TestCluster.of("idle").longTimeouts())
                 .controllers(1)
                 .agents(2)
                 .brokerKey("transactionOpBatchInterval", "1")
@@ -19,8 +21,8 @@ class IdleThreadsIT {
                 .brokerKey(2, "transactionMetricFlushInterval", "100")
                 .start()) {
             Path ended = cluster.master().store().resolve("consumequeue/RMQ_SYS_TRANS_OP_HALF_TOPIC");
-            try (LaterMessages later = LaterMessages.start(cluster, "later")) {
-                later.awaitMore(1);
+            try (ReferenceApplication later = ReferenceApplication.start(cluster, "later", ShortTimers.CLIENTS)) {
+                later.awaitAcknowledged(MessageKind.TRANSACTION, 1);
                 cluster.await("the master notes which transactions have ended", 60, () -> Files.exists(ended));
             }
             awaitAsleep(cluster, cluster.master().process(), "TransactionalOpBatchService");

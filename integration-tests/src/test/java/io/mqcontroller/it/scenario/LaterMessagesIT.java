@@ -1,17 +1,19 @@
 package io.mqcontroller.it.scenario;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.load.LaterMessages;
+import io.mqcontroller.it.delivery.MessageKind;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What a master has acknowledged, and has to write once more later on, is consumed whatever happens to that master meanwhile. */
-@EnabledIfSystemProperty(named = "it.features", matches = "all|messages", disabledReason = "takes some minutes")
+@Tag("nightly")
 class LaterMessagesIT extends NetworkScenario {
     /** Longer than a lease, and than RocketMQ tries to write a message that is due. */
     private static final long FENCED_S = 10;
@@ -20,11 +22,11 @@ class LaterMessagesIT extends NetworkScenario {
     private static final long BEHIND_S = 5;
 
     private int topics;
-    private LaterMessages later;
+    private ReferenceApplication later;
     private Broker master;
 
     LaterMessagesIT() {
-        super(LaterMessages.servedBy(TestCluster.of("later"))
+        super(ShortTimers.brokers(TestCluster.of("later"))
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true"));
@@ -32,7 +34,7 @@ class LaterMessagesIT extends NetworkScenario {
 
     @BeforeEach
     void send() {
-        later = LaterMessages.start(cluster, "later" + ++topics);
+        later = ReferenceApplication.start(cluster, "later" + ++topics, ShortTimers.CLIENTS);
         later.awaitEachKind();
         master = cluster.master();
     }
@@ -100,8 +102,7 @@ class LaterMessagesIT extends NetworkScenario {
     }
 
     private void assertAllIsConsumed() {
-        later.awaitMore(20);
-        later.stopSending();
-        later.awaitAll();
+        later.awaitAcknowledged(MessageKind.TIMED, 4);
+        later.awaitAllDelivered();
     }
 }

@@ -2,12 +2,12 @@ package io.mqcontroller.it.driver;
 
 import io.mqcontroller.it.driver.admin.AdminCommand;
 import io.mqcontroller.it.driver.admin.TopicCommand;
+import io.mqcontroller.it.driver.application.ApplicationCommand;
 import io.mqcontroller.it.driver.queue.QueueCommand;
 import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
 import io.mqcontroller.it.driver.send.DirectCommand;
 import io.mqcontroller.it.driver.send.FillCommand;
-import io.mqcontroller.it.driver.send.LaterCommand;
 import io.mqcontroller.it.driver.send.PressCommand;
 import io.mqcontroller.it.driver.send.ProduceCommand;
 import java.util.Arrays;
@@ -20,6 +20,7 @@ import java.util.Arrays;
  * READY
  * SEND start end ok|unknown|refused key queue offset detail
  * RECV time key queue offset group
+ * DELIVERY start end consumer instance key group/queue
  * MESSAGE queue offset key
  * END count
  * </pre>
@@ -29,7 +30,7 @@ public final class ClientDriver {
 
     /**
      * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code press}, {@code direct}, {@code consume}, {@code
-     * read}, {@code fill}, {@code later}, {@code queue}, {@code admin}, {@code errands}; then its own.
+     * read}, {@code fill}, {@code application}, {@code queue}, {@code admin}, {@code errands}; then its own.
      */
     public static void main(String[] args) {
         int exitCode = 0;
@@ -55,13 +56,13 @@ public final class ClientDriver {
             case "consume" -> ConsumeCommand.run(rest);
             case "read" -> ReadCommand.run(rest);
             case "fill" -> FillCommand.run(rest);
-            case "later" -> LaterCommand.run(rest);
+            case "application" -> ApplicationCommand.run(rest);
             case "queue" -> QueueCommand.run(rest);
             case "admin" -> AdminCommand.run();
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|produce|produce-ordinarily|press|direct|consume|read|fill|later|queue|admin|errands ...");
+                        "usage: topic|produce|produce-ordinarily|press|direct|consume|read|fill|application|queue|admin|errands ...");
         }
     }
 }

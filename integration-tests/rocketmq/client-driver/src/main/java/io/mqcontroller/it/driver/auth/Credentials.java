@@ -10,9 +10,22 @@ public final class Credentials {
 
     /** Null without a user, as RocketMQ's constructors expect. */
     public static RPCHook hook() {
-        String user = System.getProperty("it.user");
+        return hook("it.user", "it.password");
+    }
+
+    /** Whether {@code it.adminUser} and {@code it.adminPassword} name an administrator, who has to create the user. */
+    public static boolean hasSeparateAdmin() {
+        return System.getProperty("it.adminUser") != null;
+    }
+
+    public static RPCHook adminHook() {
+        return hasSeparateAdmin() ? hook("it.adminUser", "it.adminPassword") : hook();
+    }
+
+    private static RPCHook hook(String userProperty, String passwordProperty) {
+        String user = System.getProperty(userProperty);
         return user == null
                 ? null
-                : new AclClientRPCHook(new SessionCredentials(user, System.getProperty("it.password")));
+                : new AclClientRPCHook(new SessionCredentials(user, System.getProperty(passwordProperty)));
     }
 }

@@ -29,7 +29,7 @@ public final class ConsumeCommand {
     }
 
     /** Tries some times: a consumer does not start when the name server is slow to answer, as on a busy machine. */
-    static DefaultMQPushConsumer start(Callable<DefaultMQPushConsumer> made) throws Exception {
+    public static DefaultMQPushConsumer start(Callable<DefaultMQPushConsumer> made) throws Exception {
         for (int tries = 1; ; tries++) {
             DefaultMQPushConsumer consumer = made.call();
             try {

@@ -20,11 +20,13 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 @SuppressWarnings(
         "deprecation") // The newer consumers prefetch on threads of their own; here one read follows the other.
 public final class ReadCommand {
+    public static final String GROUP = "reader";
+
     private static final int BATCH = 32;
     private static final long PULL_TIMEOUT_MS = 3_000;
     private static final long RETRY_MS = 200;
 
-    private final DefaultMQPullConsumer consumer = new DefaultMQPullConsumer("reader", Credentials.hook());
+    private final DefaultMQPullConsumer consumer = new DefaultMQPullConsumer(GROUP, Credentials.hook());
     private final long deadlineMs;
     private int count;
 

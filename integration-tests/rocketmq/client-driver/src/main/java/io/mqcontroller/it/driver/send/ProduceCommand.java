@@ -116,7 +116,7 @@ public final class ProduceCommand {
         return outcomeWord + key + " -1 -1 code=" + e.getResponseCode();
     }
 
-    static String outcomeOf(SendResult result, String key) {
+    public static String outcomeOf(SendResult result, String key) {
         // Anything but SEND_OK means stored here and perhaps nowhere else: no promise was made.
         String word = result.getSendStatus() == SendStatus.SEND_OK ? "ok" : "unknown";
         return word + " " + key + " " + result.getMessageQueue().getQueueId() + " " + result.getQueueOffset() + " "

@@ -1,0 +1,78 @@
+package io.mqcontroller.it.application;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Patience;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the cluster of the reference application, and gives the operator and applications their credentials. */
+public final class ReferenceCluster implements AutoCloseable {
+    private final TestCluster servers;
+    private final Optional<SecurityFiles> security;
+
+    private ReferenceCluster(TestCluster servers, Optional<SecurityFiles> security) {
+        this.servers = servers;
+        this.security = security;
+    }
+
+    /** Three controllers, a name server, and three replicas with the agent and {@code conf/broker-safe.conf}. */
+    public static TestCluster.Builder recommended() {
+        return TestCluster.of("reference").recommended();
+    }
+
+    /** Starts a cluster with the files of {@code mqctl security init}. */
+    public static ReferenceCluster startSecured(TestCluster.Builder builder) {
+        TestCluster servers = builder.prepare();
+        try {
+            SecurityFiles security = SecurityFiles.install(servers);
+            servers.heal();
+            return new ReferenceCluster(servers, Optional.of(security));
+        } catch (RuntimeException | AssertionError e) {
+            servers.close();
+            throw e;
+        }
+    }
+
+    public static ReferenceCluster startUnsecured(TestCluster.Builder builder) {
+        return new ReferenceCluster(builder.start(), Optional.empty());
+    }
+
+    public TestCluster servers() {
+        return servers;
+    }
+
+    public List<Broker> slaves() {
+        Broker master = servers.master();
+        return servers.brokers().stream().filter(broker -> broker != master).toList();
+    }
+
+    /** Starts an application. In a secured cluster it gets a user that may use only its topics. */
+    public ReferenceApplication startApplication(String name, List<String> jvmOptions) {
+        List<String> options = new ArrayList<>(jvmOptions);
+        security.ifPresent(files -> options.addAll(files.applicationOptions(name)));
+        return ReferenceApplication.start(servers, name, options);
+    }
+
+    /** Runs {@code mqctl} as the operator, and returns its output. The command must succeed. */
+    public String mqctl(String... arguments) {
+        List<String> words =
+                new ArrayList<>(security.map(SecurityFiles::mqctlOptions).orElse(List.of()));
+        words.add("--timeout=" + Patience.of(10).toSeconds() + "s");
+        words.addAll(List.of(arguments));
+        OperatorCommand.Result result = new OperatorCommand(
+                        servers.folder(), servers.controllers().addresses().replace(';', ','))
+                .run(words.toArray(new String[0]));
+        if (result.exitCode() != 0) {
+            throw new AssertionError("mqctl " + String.join(" ", arguments) + ": " + result + servers.describe());
+        }
+        return result.output();
+    }
+
+    @Override
+    public void close() {
+        servers.close();
+    }
+}

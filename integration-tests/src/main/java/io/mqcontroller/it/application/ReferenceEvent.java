@@ -1,0 +1,48 @@
+package io.mqcontroller.it.application;
+
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.EventWindow;
+import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.delivery.Violation;
+import java.util.Locale;
+
+/**
+ * Lists the events under which the reference application is judged. Run them in this order, from harsh to gentle: an event can harm
+ * the pending messages of its predecessor, and that must not count against a stricter promise.
+ */
+public enum ReferenceEvent {
+    BOTH_SLAVES_DOWN,
+    MASTER_HANGS,
+    /** Killed, and started again before the clients have refreshed their routes. */
+    MASTER_RESTARTED,
+    MASTER_KILLED,
+    /** A switchover while one orderly consumer is in its handlers, after which the other one joins. */
+    SWITCHOVER_WITH_REBALANCE,
+    /** Stopped gracefully. */
+    MASTER_STOPPED,
+    SWITCHOVER,
+    SLAVE_HANGS,
+    SLAVE_KILLED,
+    NO_FAULT;
+
+    /** Whether even a faultless broker could cause this violation at this event. */
+    public boolean permits(Violation violation, EventWindow window) {
+        boolean repeated = violation.check() == Check.REPEATED;
+        boolean failed = violation.check() == Check.FAILED_SEND;
+        return switch (this) {
+            case BOTH_SLAVES_DOWN, MASTER_HANGS -> repeated || failed;
+            case MASTER_RESTARTED, MASTER_KILLED -> repeated || (failed && violation.atMs() <= window.struckMs());
+            // RocketMQ's consumer leaves without committing the message in its handler.
+            case SWITCHOVER_WITH_REBALANCE -> repeated && MessageKind.of(violation.key()) == MessageKind.ORDERED;
+            case MASTER_STOPPED, SWITCHOVER, SLAVE_HANGS, SLAVE_KILLED -> false;
+            // RocketMQ rejects a send that was queued for 200 ms. Without a fault, that only measures the machine.
+            case NO_FAULT -> failed && violation.detail().contains("[TIMEOUT_CLEAN_QUEUE]");
+        };
+    }
+
+    /** The name in tables and on the command line. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

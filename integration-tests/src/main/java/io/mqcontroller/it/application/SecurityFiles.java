@@ -1,0 +1,148 @@
+package io.mqcontroller.it.application;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.ControllerCluster;
+import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Folders;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Secures a cluster before its first start with the files of {@code mqctl security init}, as docs/security.md describes. */
+final class SecurityFiles {
+    private static final List<String> CONTROLLER_LOCATIONS = List.of("controllerStorePath", "httpListenPort");
+
+    private final Path directory;
+    private final Path operator;
+
+    private SecurityFiles(Path directory) {
+        this.directory = directory;
+        operator = directory.resolve("operator-admin");
+    }
+
+    static SecurityFiles install(TestCluster cluster) {
+        // Preparing a cluster starts its name server, which has no certificate yet.
+        cluster.nameServer().close();
+        SecurityFiles files = new SecurityFiles(cluster.folder().resolve("secured"));
+        ControllerCluster controllers = cluster.controllers();
+        Broker first = cluster.brokers().get(0);
+        Path brokerTemplate = first.writeConfiguration();
+        OperatorCommand.Result init = new OperatorCommand(cluster.folder(), controllers.addresses())
+                .run(
+                        "security",
+                        "init",
+                        "-c",
+                        controllers
+                                .writeConfiguration(controllers.nodes().get(0))
+                                .toString(),
+                        "--broker",
+                        brokerTemplate.toString(),
+                        "--out",
+                        files.directory.toString());
+        if (init.exitCode() != 0) {
+            throw new IllegalStateException("mqctl security init failed: " + init);
+        }
+        files.secureControllers(controllers);
+        files.secureBrokers(cluster, brokerTemplate);
+        cluster.nameServer().addJvmOption(files.value("namesrv/namesrv.env", "JAVA_OPT_EXT"));
+        cluster.nameServer().restartAs(first.release());
+        return files;
+    }
+
+    private void secureControllers(ControllerCluster controllers) {
+        SSLSocketFactory sockets = operatorSockets();
+        for (ControllerNode node : controllers.nodes()) {
+            Map<String, String> keys =
+                    Folders.readProperties(directory.resolve("controller-" + node.id() + "/controller.conf"));
+            CONTROLLER_LOCATIONS.forEach(keys::remove);
+            node.secure(keys, sockets);
+        }
+    }
+
+    private void secureBrokers(TestCluster cluster, Path template) {
+        String group = "group-" + Broker.CLUSTER + "-" + cluster.groupName();
+        Map<String, String> added = Folders.readProperties(directory.resolve(group + "/broker.conf"));
+        // The template has the first broker's addresses and paths.
+        added.entrySet().removeAll(Folders.readProperties(template).entrySet());
+        for (Broker broker : cluster.brokers()) {
+            added.forEach(broker::configure);
+            broker.addJvmOption(value(group + "/broker.env", "JAVA_OPT_EXT"));
+        }
+    }
+
+    /** The options with which {@code mqctl} acts as the operator. */
+    List<String> mqctlOptions() {
+        return List.of(
+                "--ca=" + operator.resolve("ca.pem"),
+                "--cert=" + operator.resolve("cert.pem"),
+                "--key=" + operator.resolve("key.pem"));
+    }
+
+    /** The JVM options with which an application verifies the servers, has the administrator create its user, and signs as that user. */
+    List<String> applicationOptions(String user) {
+        return List.of(
+                "-Dtls.enable=true",
+                "-Dtls.test.mode.enable=false",
+                "-Dtls.client.authServer=true",
+                "-Dtls.client.trustCertPath=" + operator.resolve("ca.pem"),
+                "-Dit.user=" + user,
+                "-Dit.password=" + UUID.randomUUID(),
+                "-Dit.adminUser=" + value("operator-admin/tools.yml", "accessKey"),
+                "-Dit.adminPassword="
+                        + value("operator-admin/tools.yml", "secretKey").replace("\"", ""));
+    }
+
+    private String value(String file, String key) {
+        return Objects.requireNonNull(
+                Folders.readProperties(directory.resolve(file)).get(key),
+                () -> "mqctl security init wrote no " + key + " into " + file);
+    }
+
+    private SSLSocketFactory operatorSockets() {
+        try {
+            Certificate own = certificate("cert.pem");
+            byte[] encoded = Base64.getMimeDecoder()
+                    .decode(Files.readString(operator.resolve("key.pem")).replaceAll("-----.*-----", ""));
+            PrivateKey key = KeyFactory.getInstance(own.getPublicKey().getAlgorithm())
+                    .generatePrivate(new PKCS8EncodedKeySpec(encoded));
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            store.setKeyEntry("operator", key, new char[0], new Certificate[] {own});
+            store.setCertificateEntry("ca", certificate("ca.pem"));
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, new char[0]);
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("cannot load the operator's certificate from " + operator, e);
+        }
+    }
+
+    private Certificate certificate(String file) throws IOException, GeneralSecurityException {
+        try (InputStream in = Files.newInputStream(operator.resolve(file))) {
+            return CertificateFactory.getInstance("X.509").generateCertificate(in);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.mqcontroller.it.application;
+
+import io.mqcontroller.it.cluster.TestCluster;
+import java.util.List;
+
+/** Shortens the timers of the reference application and its brokers, for tests that check what arrives but not when. */
+public final class ShortTimers {
+    /** Options of the application's JVM. */
+    public static final List<String> CLIENTS = List.of(
+            "-Dit.shortTimers=true",
+            "-Dit.routeRefreshMs=1000",
+            "-Drocketmq.client.rebalance.waitInterval=2000",
+            "-Drocketmq.client.rebalance.lockInterval=2000");
+
+    private ShortTimers() {}
+
+    /** Enables timed messages and pops, and checks transactions every two seconds. */
+    public static TestCluster.Builder brokers(TestCluster.Builder builder) {
+        return builder.brokerKey("timerWheelEnable", "true")
+                .brokerKey("defaultMessageRequestMode", "POP")
+                .brokerKey("transactionTimeOut", "1000")
+                .brokerKey("transactionCheckInterval", "2000")
+                .brokerKey("transactionCheckMax", "100");
+    }
+}

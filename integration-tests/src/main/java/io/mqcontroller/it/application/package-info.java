@@ -1,0 +1,5 @@
+/** Runs the reference application, its cluster and its events, on the test's thread. See docs/reference-application.md. */
+@NullMarked
+package io.mqcontroller.it.application;
+
+import org.jspecify.annotations.NullMarked;

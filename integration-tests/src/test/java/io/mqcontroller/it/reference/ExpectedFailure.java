@@ -1,0 +1,66 @@
+package io.mqcontroller.it.reference;
+
+import static io.mqcontroller.it.application.ReferenceEvent.BOTH_SLAVES_DOWN;
+import static io.mqcontroller.it.application.ReferenceEvent.MASTER_HANGS;
+import static io.mqcontroller.it.application.ReferenceEvent.MASTER_KILLED;
+import static io.mqcontroller.it.application.ReferenceEvent.MASTER_RESTARTED;
+import static io.mqcontroller.it.application.ReferenceEvent.MASTER_STOPPED;
+import static io.mqcontroller.it.application.ReferenceEvent.SLAVE_HANGS;
+import static io.mqcontroller.it.application.ReferenceEvent.SWITCHOVER;
+import static io.mqcontroller.it.application.ReferenceEvent.SWITCHOVER_WITH_REBALANCE;
+
+import io.mqcontroller.it.application.ReferenceEvent;
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.delivery.Violation;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Names a known defect of the product, and the violations that it causes. Most are races, so they need not occur in every run. */
+record ExpectedFailure(String defect, Check check, Set<MessageKind> kinds, Set<ReferenceEvent> events) {
+    private static final Set<MessageKind> ANY_KIND = EnumSet.allOf(MessageKind.class);
+
+    /** The only list of expected failures. Delete an entry together with its defect. */
+    static final List<ExpectedFailure> ALL = List.of(
+            new ExpectedFailure(
+                    "a master below minInSyncReplicas uses up a transaction's checks, and discards it",
+                    Check.LOST,
+                    Set.of(MessageKind.TRANSACTION, MessageKind.CHECKED),
+                    Set.of(BOTH_SLAVES_DOWN)),
+            new ExpectedFailure(
+                    "a new master rejects sends until a slave has joined",
+                    Check.FAILED_SEND,
+                    ANY_KIND,
+                    Set.of(MASTER_RESTARTED, MASTER_KILLED, SWITCHOVER_WITH_REBALANCE, MASTER_STOPPED, SWITCHOVER)),
+            new ExpectedFailure(
+                    "sends wait for a hung slave until haMaxTimeSlaveNotCatchup",
+                    Check.FAILED_SEND,
+                    ANY_KIND,
+                    Set.of(SLAVE_HANGS)),
+            new ExpectedFailure(
+                    "a planned role change does not hand over all progress of transactions, timers and consumers",
+                    Check.REPEATED,
+                    ANY_KIND,
+                    Set.of(SWITCHOVER_WITH_REBALANCE, MASTER_STOPPED, SWITCHOVER)),
+            new ExpectedFailure(
+                    "writes that time out behind a hung slave are stored, and are written again",
+                    Check.REPEATED,
+                    ANY_KIND,
+                    Set.of(SLAVE_HANGS)),
+            new ExpectedFailure(
+                    "a new master does not know the locks of ordered queues",
+                    Check.HELD_CONCURRENTLY,
+                    Set.of(MessageKind.ORDERED),
+                    Set.of(
+                            MASTER_HANGS,
+                            MASTER_RESTARTED,
+                            MASTER_KILLED,
+                            SWITCHOVER_WITH_REBALANCE,
+                            MASTER_STOPPED,
+                            SWITCHOVER)));
+
+    boolean covers(ReferenceEvent event, Violation violation) {
+        return events.contains(event) && check == violation.check() && kinds.contains(MessageKind.of(violation.key()));
+    }
+}

@@ -1,0 +1,66 @@
+package io.mqcontroller.it.reference;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.application.EventRunner;
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.application.ReferenceEvent;
+import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.delivery.DeliveryChecker;
+import io.mqcontroller.it.delivery.EventTable;
+import io.mqcontroller.it.fault.Report;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the reference application on a secured cluster with the recommended settings, and fails on any unlisted failure. */
+@Tag("exclusive")
+class ReferenceApplicationIT {
+    @Test
+    void aFailoverAndASwitchover() {
+        judge(
+                "recommended settings",
+                ReferenceCluster.recommended(),
+                List.of(),
+                List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.SWITCHOVER, ReferenceEvent.NO_FAULT));
+    }
+
+    @Test
+    @Tag("nightly")
+    void everyEvent() {
+        judge("recommended settings", ReferenceCluster.recommended(), List.of(), List.of(ReferenceEvent.values()));
+    }
+
+    /** With the default interval, the 15 checks of a transaction take eight minutes. */
+    @Test
+    @Tag("nightly")
+    void anOutageThatOutlastsTheTransactionChecks() {
+        judge(
+                "transactions checked every second",
+                ReferenceCluster.recommended().brokerKey("transactionCheckInterval", "1000"),
+                ShortTimers.CLIENTS,
+                List.of(ReferenceEvent.BOTH_SLAVES_DOWN));
+    }
+
+    /** No event strikes a controller, so one is enough, and leaves the cores to the brokers. */
+    private static void judge(
+            String title, TestCluster.Builder builder, List<String> clientOptions, List<ReferenceEvent> events) {
+        try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder.controllers(1));
+                ReferenceApplication application = cluster.startApplication("shop", clientOptions)) {
+            EventRunner runner = new EventRunner(cluster, application);
+            events.forEach(runner::run);
+            DeliveryChecker checker = application.finish();
+
+            Report.line("reference application, secured, " + title + ":\n"
+                    + EventTable.of(checker.reports(runner.windows())));
+            Judgement judgement = Judgement.of(checker.violations(), events, runner.windows(), ExpectedFailure.ALL);
+            judgement.listed().forEach(Report::line);
+            assertTrue(
+                    judgement.unlisted().isEmpty(),
+                    () -> "ExpectedFailure does not list:\n" + String.join("\n", judgement.unlisted()));
+            application.awaitEachKind();
+        }
+    }
+}

@@ -1,5 +1,7 @@
 package io.mqcontroller.benchmark;
 
+import io.mqcontroller.it.delivery.EventReport;
+import io.mqcontroller.it.delivery.EventTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ final class FailoverTable {
     private final Map<String, List<GrpcPause>> grpcPauses = new LinkedHashMap<>();
     private final StringBuilder rows = new StringBuilder();
     private final StringBuilder leaderRows = new StringBuilder();
+    private final StringBuilder applicationTables = new StringBuilder();
     private final StringBuilder remarks = new StringBuilder();
 
     /**
@@ -48,6 +51,10 @@ final class FailoverTable {
                 ms(measured.stream().mapToLong(Measured::pausedMs).max().orElse(0)),
                 ms(median(measured, Measured::backInSetMs)),
                 ms(median(measured, Measured::afterLoadMs))));
+    }
+
+    void addApplication(String title, List<EventReport> reports) {
+        applicationTables.append(title + "\n\n" + EventTable.of(reports) + "\n");
     }
 
     /** What one gRPC producer saw of one failover. */
@@ -96,6 +103,7 @@ final class FailoverTable {
     public String toString() {
         return (rows.isEmpty() ? "" : HEAD + rows)
                 + grpcTable()
+                + applicationTables
                 + (leaderRows.isEmpty() ? "" : LEADER_HEAD + leaderRows)
                 + remarks;
     }

@@ -1,6 +1,8 @@
 package io.mqcontroller.benchmark;
 
 import io.mqcontroller.benchmark.FailoverTable.Measured;
+import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
@@ -26,7 +28,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * How long a group of two real brokers is without a writable master. One producer sends all the time; noticed and elected are
@@ -112,6 +116,21 @@ public final class FailoverTimes implements Callable<Integer> {
     private int routeRefreshSeconds;
 
     @Option(
+            names = "--application",
+            description = "Measures the reference application instead, on three replicas with conf/broker-safe.conf.")
+    private boolean application;
+
+    @Option(
+            names = "--events",
+            split = ",",
+            paramLabel = "EVENT",
+            description = "With --application, some of ${COMPLETION-CANDIDATES}. Default: all.")
+    private List<ReferenceEvent> events = List.of(ReferenceEvent.values());
+
+    @Option(names = "--secured", description = "With --application, secures the cluster with mqctl security init.")
+    private boolean secured;
+
+    @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
             description = "A key of the brokers' configuration; may be repeated.")
@@ -136,6 +155,9 @@ public final class FailoverTimes implements Callable<Integer> {
             description = "Prints this.")
     @SuppressWarnings("unused") // picocli's
     private boolean help;
+
+    @Spec
+    private CommandSpec spec;
 
     private final FailoverTable table = new FailoverTable();
 
@@ -189,13 +211,18 @@ public final class FailoverTimes implements Callable<Integer> {
             System.err.println("--grpc supports neither --agents false nor the cut-* faults; measure those without it");
             return CommandLine.ExitCode.USAGE;
         }
+        rejectIgnoredOptions();
         List<Group> groups = runs > 0 ? groups() : List.of();
         long beganNanos = System.nanoTime();
         for (int i = 0; i < groups.size(); i++) {
             double share = minutes * (i + 1) / groups.size();
             long endNanos = beganNanos + (long) (share * TimeUnit.MINUTES.toNanos(1));
             Group group = groups.get(i);
-            attempt(group.toString(), grpc ? () -> measureGrpc(group, endNanos) : () -> measure(group, endNanos));
+            if (application) {
+                attempt(group.toString(), () -> measureApplication(group, endNanos));
+            } else {
+                attempt(group.toString(), grpc ? () -> measureGrpc(group, endNanos) : () -> measure(group, endNanos));
+            }
         }
         if (leaderRuns > 0) {
             builds().forEach(build -> attempt(build.toString(), () -> killLeaders(build)));
@@ -204,6 +231,24 @@ public final class FailoverTimes implements Callable<Integer> {
         Files.createDirectories(out.toAbsolutePath().getParent());
         Files.writeString(out, table.toString());
         return table.isComplete() ? 0 : 1;
+    }
+
+    private void rejectIgnoredOptions() {
+        CommandLine command = spec.commandLine();
+        List<String> ignored = application
+                ? List.of("--rules", "--faults", "--no-client-after", "--grpc", "--route-refresh")
+                : List.of("--events", "--secured");
+        for (String option : ignored) {
+            if (command.getParseResult().hasMatchedOption(option)) {
+                throw new CommandLine.ParameterException(
+                        command,
+                        option + " has no effect " + (application ? "with" : "without") + " --application; remove it");
+            }
+        }
+        if (secured && !kinds.equals(List.of(ControllerKind.OURS))) {
+            throw new CommandLine.ParameterException(
+                    command, "--secured supports only --kinds OURS; measure the others without it");
+        }
     }
 
     private void attempt(String what, Runnable measurement) {
@@ -231,7 +276,7 @@ public final class FailoverTimes implements Callable<Integer> {
     private List<Group> groups() {
         List<Group> groups = new ArrayList<>();
         for (boolean agent : agents) {
-            for (Rule rule : rules) {
+            for (Rule rule : application ? List.of(Rule.ALL_ACK) : rules) {
                 builds().forEach(build -> groups.add(new Group(build, agent, rule)));
             }
         }
@@ -265,6 +310,21 @@ public final class FailoverTimes implements Callable<Integer> {
                 .brokerKey("timerWheelEnable", "true");
         configuration.forEach(builder::brokerKey);
         return builder;
+    }
+
+    private void measureApplication(Group group, long endNanos) {
+        group.build().use();
+        TestCluster.Builder builder = ReferenceCluster.recommended()
+                .kind(group.build().kind())
+                .agents(group.agent() ? 3 : 0)
+                .controllerKey("flappingBackoffMaxSeconds", "0");
+        configuration.forEach(builder::brokerKey);
+        String title = group + ", conf/broker-safe.conf" + (configuration.isEmpty() ? "" : " with " + configuration)
+                + (secured ? ", secured" : "");
+        try (ReferenceCluster cluster =
+                secured ? ReferenceCluster.startSecured(builder) : ReferenceCluster.startUnsecured(builder)) {
+            new ApplicationFailovers(cluster, title, table).measure(events, runs, endNanos);
+        }
     }
 
     private void measureGrpc(Group group, long endNanos) {
@@ -334,10 +394,7 @@ public final class FailoverTimes implements Callable<Integer> {
     }
 
     private static boolean isFlowing(ClientProcess producer) {
-        return Send.parse(producer.lines()).stream()
-                        .filter(Send::isAcknowledged)
-                        .count()
-                > RATE_PER_S;
+        return producer.sends().stream().filter(Send::isAcknowledged).count() > RATE_PER_S;
     }
 
     /** The slave leaves the SyncStateSet, and nobody is elected. */
@@ -368,11 +425,11 @@ public final class FailoverTimes implements Callable<Integer> {
     /** Waits for an acknowledgement of what is sent from now on. */
     private static void awaitAcknowledged(TestCluster cluster, ClientProcess producer) {
         long nowMs = System.currentTimeMillis();
-        cluster.await("a message is acknowledged", 60, () -> Send.parse(producer.lines()).stream()
+        cluster.await("a message is acknowledged", 60, () -> producer.sends().stream()
                 .anyMatch(send -> send.isAcknowledged() && send.startMs() > nowMs));
     }
 
     private static long pausedMs(ClientProcess producer, Failover failover) {
-        return Send.longestSilenceMs(Send.parse(producer.lines()), failover.struckAtMs());
+        return Send.longestSilenceMs(producer.sends(), failover.struckAtMs());
     }
 }

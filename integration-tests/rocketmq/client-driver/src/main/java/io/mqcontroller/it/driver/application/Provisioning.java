@@ -78,7 +78,7 @@ final class Provisioning {
                 "Group:" + ReadCommand.GROUP,
                 // A pop consumer requests the assignment of its retry topic.
                 "Topic:" + MixAll.getRetryTopic(target.group("pop")));
-        admin.createAcl(broker, "User:" + user, resources, List.of("Pub", "Sub"), List.of(), "Allow");
+        admin.createAcl(broker, "User:" + user, resources, List.of("Pub", "Sub", "Get"), List.of(), "Allow");
         // The response to a transaction check names this topic. The broker would deny it silently, and never commit.
         admin.createAcl(
                 broker, "User:" + user, List.of("Topic:RMQ_SYS_TRANS_HALF_TOPIC"), List.of("Pub"), List.of(), "Allow");

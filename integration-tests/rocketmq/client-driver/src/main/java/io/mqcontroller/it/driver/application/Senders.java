@@ -53,7 +53,9 @@ final class Senders {
                     });
                 }
             };
-            clock.scheduleWithFixedDelay(tick, 0, kind.periodMs, TimeUnit.MILLISECONDS);
+            // Tests with short timers measure no pauses, and share the cores with other clients.
+            long periodMs = Target.SHORT_TIMERS ? Math.max(500, kind.periodMs) : kind.periodMs;
+            clock.scheduleWithFixedDelay(tick, 0, periodMs, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -11,6 +11,8 @@ import io.mqcontroller.raft.simulation.invariant.NobodyWithoutItCanWin;
 import io.mqcontroller.raft.simulation.invariant.ReadsAreLinearizable;
 import io.mqcontroller.raft.simulation.invariant.StateHashEqual;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,12 +30,19 @@ class HistoryMutantTest {
     @ParameterizedTest
     @EnumSource(
             value = Mutant.class,
-            names = {"DUPLICATES_APPLIED", "LEADER_APPLIES_UNCOMMITTED", "REFUSED_AND_DONE"})
+            names = {"DUPLICATES_APPLIED", "LEADER_APPLIES_UNCOMMITTED"})
     void isFoundByWhatClientsSee(Mutant mutant) {
         assertTrue(
                 SeedSearch.find(mutant, SEEDS, seed -> isSeenByClients(mutant, seed))
                         .isPresent(),
                 () -> mutant + " was not found in " + SEEDS + " seeds");
+    }
+
+    /** This search takes about a minute. {@link MutantTest} finds the same mutant immediately, from the inside. */
+    @Test
+    @Tag("nightly")
+    void aRejectedProposalThatTookEffectIsFoundByWhatClientsSee() {
+        isFoundByWhatClientsSee(Mutant.REFUSED_AND_DONE);
     }
 
     private static boolean isSeenByClients(Mutant mutant, long seed) {

@@ -8,8 +8,13 @@ import org.jspecify.annotations.NullMarked;
 public enum TemporaryRejections {
     /** The target is still starting or catching up. */
     SWITCHOVER("NOT_IN_SYNC: ", "NOT_ELIGIBLE: ", "NOT_CONNECTED: ", "TOO_FAR_BEHIND: "),
-    /** The leader has not noticed yet that a broker has exited. */
-    CLEAN("; stop them first", "; stop its brokers first", " is the live master of ");
+    /** The leader has not noticed yet that a broker has exited, or waits for its lease. */
+    CLEAN(
+            "; stop them first",
+            "; stop its brokers first",
+            " is the live master of ",
+            " has a recorded master, ",
+            " until its lease expires in ");
 
     private static final int PRECONDITION_FAILED = 4;
 

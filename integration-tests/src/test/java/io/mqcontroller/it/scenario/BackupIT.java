@@ -13,8 +13,8 @@ import io.mqcontroller.it.process.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -29,14 +29,17 @@ class BackupIT extends UpgradeScenario {
         group(view -> view.inSync().equals(Set.of(1L, 2L)));
         createTopic("orders", one, two);
         AdminTool admin = new AdminTool(VERSION, folder, nameServer.address());
-        long before;
+        Set<String> before;
         try (Traffic traffic = new Traffic(folder, nameServer.address(), "orders")) {
             await("messages flow", () -> traffic.acknowledged() > 500);
             traffic.stopSending();
             await("all is consumed, and the broker knows it", () -> admin.run(
                             "consumerProgress", "-g", "reader-of-orders")
                     .contains("Diff Total: 0"));
-            before = traffic.acknowledged();
+            // A send that timed out may be stored too.
+            before = storedKeys();
+            assertTrue(before.size() >= traffic.acknowledged());
+            assertEquals(Set.of(), traffic.missing());
         }
 
         long master = group(view -> true).master().orElseThrow();
@@ -66,11 +69,16 @@ class BackupIT extends UpgradeScenario {
         other.start();
         group(view -> view.inSync().size() == 2 && view.isMaster(restored));
 
-        List<Stored> stored = Stored.parse(ClientProcess.read(folder, nameServer.address(), "orders"));
-        assertEquals(before, stored.stream().map(Stored::key).distinct().count());
+        assertEquals(before, storedKeys());
         await("consumers go on where they were", () -> admin.run("consumerProgress", "-g", "reader-of-orders")
                 .contains("Diff Total: 0"));
         assertTrue(other.commitLog().end() > 0);
+    }
+
+    private Set<String> storedKeys() {
+        return Stored.parse(ClientProcess.read(folder, nameServer.address(), "orders")).stream()
+                .map(Stored::key)
+                .collect(Collectors.toSet());
     }
 
     private static void copy(Path from, Path to) throws IOException {

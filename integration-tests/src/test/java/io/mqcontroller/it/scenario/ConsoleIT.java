@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,8 +51,8 @@ class ConsoleIT {
 
     @BeforeAll
     void start(@TempDir Path folder) {
-        controllers = new ControllerCluster(
-                ControllerKind.OURS, 3, folder, Map.of("consolePasswordFile", PASSWORD_FILE.toString()));
+        controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, ControllerCluster.LONG_TIMEOUTS);
+        controllers.configure("consolePasswordFile", PASSWORD_FILE.toString());
         Path certificates = makeCertificates(folder);
         controllers.configure(
                 "tls.config.file",

@@ -41,7 +41,7 @@ class KnownIssuesIT {
     @BeforeAll
     void startControllers() {
         folder = Folders.temporary("known-issues");
-        controllers = new ControllerCluster(ControllerKind.underTest(), 3, folder, Map.of());
+        controllers = new ControllerCluster(ControllerKind.underTest(), 3, folder, ControllerCluster.LONG_TIMEOUTS);
         controllers.startAll();
         controllers.awaitLeader();
         Awaitility.await("the controllers are ready").atMost(Patience.of(60)).until(controllers::isReady);

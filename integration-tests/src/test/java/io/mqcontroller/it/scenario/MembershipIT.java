@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -49,7 +48,7 @@ class MembershipIT {
     @BeforeAll
     void startControllers() {
         folder = Folders.temporary("membership");
-        controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, Map.of());
+        controllers = new ControllerCluster(ControllerKind.OURS, 3, folder, ControllerCluster.LONG_TIMEOUTS);
         controllers.startAll();
         controllers.awaitLeader();
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.it.broker;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.GrowingFile;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Ports;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 
 /** One Apache broker in controller mode, unmodified or with the agent; it keeps its ports and its store over restarts. */
 public final class Broker implements AutoCloseable {
@@ -48,6 +48,7 @@ public final class Broker implements AutoCloseable {
     private final String name;
     private final Path folder;
     private final int port;
+    private final GrowingFile log;
     private final Map<String, String> keys = new ConcurrentSkipListMap<>();
     private BrokerKind kind = BrokerKind.UNMODIFIED;
     private Product product = Product.underTest();
@@ -74,6 +75,7 @@ public final class Broker implements AutoCloseable {
         this.host = host;
         this.name = name;
         this.folder = folder;
+        log = new GrowingFile(ApacheCommand.log(home()));
         // It opens the given port, the one two below and the one above.
         port = keys.containsKey("listenPort") ? Integer.parseInt(keys.get("listenPort")) : Ports.freeRow(4) + 2;
         this.keys.putAll(base);
@@ -201,30 +203,19 @@ public final class Broker implements AutoCloseable {
     }
 
     private Optional<String> lastLogged(String text) {
-        Path log = ApacheCommand.log(home());
-        try (Stream<String> lines = Files.exists(log) ? Files.lines(log) : Stream.of()) {
-            return lines.filter(line -> line.contains(text)).reduce((earlier, later) -> later);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return log.lines().stream().filter(line -> line.contains(text)).reduce((earlier, later) -> later);
     }
 
     /** Last lines of its controller-related log and of its output. */
     public String describe() {
         StringBuilder text = new StringBuilder("-- " + name + " " + address() + (isRunning() ? " running" : " down"));
         text.append(" id ").append(id()).append('\n');
-        Path log = ApacheCommand.log(home());
-        if (Files.exists(log)) {
-            try {
-                var lines = Files.readAllLines(log).stream()
-                        .filter(line -> NOISE.stream().noneMatch(line::contains))
-                        .toList();
-                lines.subList(Math.max(0, lines.size() - 40), lines.size())
-                        .forEach(line -> text.append(line).append('\n'));
-            } catch (IOException e) {
-                text.append(e).append('\n');
-            }
-        }
+
+        var lines = log.lines().stream()
+                .filter(line -> NOISE.stream().noneMatch(line::contains))
+                .toList();
+        lines.subList(Math.max(0, lines.size() - 40), lines.size())
+                .forEach(line -> text.append(line).append('\n'));
         return text.append(process == null ? "" : process.tail(20)).append('\n').toString();
     }
 

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
-import io.mqcontroller.it.campaign.Evidence;
 import io.mqcontroller.it.campaign.InternalErrors;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.ProcessLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,7 +172,7 @@ final class LifecycleRun {
         Folders.delete(kept);
         Files.createDirectories(kept);
         Files.writeString(kept.resolve("outcome.txt"), String.join("\n", journal) + "\n" + cause + "\n");
-        Evidence.copy(cluster.folder(), kept);
+        ProcessLogs.copy(cluster.folder(), kept);
         return new AssertionError(
                 "-Dlifecycle.seed=" + plan.seed() + " failed at " + journal.get(journal.size() - 1)
                         + "; its steps and logs are in " + kept,

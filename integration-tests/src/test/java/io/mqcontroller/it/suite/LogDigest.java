@@ -17,8 +17,9 @@ final class LogDigest {
     private static final int LINE_LENGTH = 260;
     private static final Pattern EVENT = Pattern.compile("^\\d{4}-\\S+Z .* event=");
 
-    /** RocketMQ's routine lines would hide the agent's, and its own warnings. */
-    private static final Pattern NOISE = Pattern.compile("^[\\d:.]{12} INFO (?!.* - agent: )|PopReviveService| \\|-");
+    /** RocketMQ's routine lines and stack frames would hide the agent's, and its own warnings. */
+    private static final Pattern NOISE = Pattern.compile(
+            "^[\\d:.]{12} INFO (?!.* - agent: )|^\\tat (?!io\\.mqcontroller)|PopReviveService|hardware address| \\|-");
 
     private LogDigest() {}
 

@@ -105,7 +105,7 @@ public final class FailoverTimes implements Callable<Integer> {
 
     @Option(
             names = "--grpc",
-            description = "Measures the gRPC clients instead. Needs Node.js, npm and a build with -Dit.features=grpc.")
+            description = "Measures the gRPC clients instead. Needs Node.js, npm and a build with -Pproxy.")
     private boolean grpc;
 
     @Option(

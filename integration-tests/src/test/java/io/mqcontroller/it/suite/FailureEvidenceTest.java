@@ -42,7 +42,7 @@ class FailureEvidenceTest {
         }
     }
 
-    /** Runs only in the test above. */
+    /** Runs only in the test above, which expects two failures. */
     static class Sample {
         @Test
         void passes() {

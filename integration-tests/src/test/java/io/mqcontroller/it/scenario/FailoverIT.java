@@ -20,7 +20,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Three controllers, two brokers of one group that acknowledge what both hold. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("basic")
 class FailoverIT extends ClusterScenario {
     FailoverIT() {
         super(TestCluster.of("failover")

@@ -159,6 +159,9 @@ public final class AgentCore {
     private void onTick(BrokerReport report) {
         shared.report = report;
         keeper.onReport();
+        if (keeper.suspectsExit() && !requests.isWaiting(ControllerRequest.GetGroup.class)) {
+            periodicRequests.askForGroupSoon();
+        }
         heartbeats.onReport();
         shutdown.onReport();
         handOver.onReport();

@@ -21,6 +21,7 @@ public record BrokerReport(
         long confirmOffset,
         long epochStartOffset,
         AckRule wantedAckRule,
+        int minInSyncReplicas,
         String unfit,
         List<SlaveProgress> slaves) {
     public BrokerReport {

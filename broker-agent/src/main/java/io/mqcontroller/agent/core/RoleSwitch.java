@@ -79,6 +79,9 @@ final class RoleSwitch implements AgentTask {
 
     /** Why this replica should be elected only as a last resort; empty: no reason. */
     String unfit() {
+        if (shared.isMaster() && shared.isolated && shared.report.unfit().isEmpty()) {
+            return SharedState.ISOLATED;
+        }
         String failing = history.unfit(shared.nowMs);
         return failing.isEmpty() ? shared.report.unfit() : failing;
     }

@@ -7,6 +7,9 @@ final class SharedState {
     /** A time before all others. */
     static final long NEVER = Long.MIN_VALUE;
 
+    static final String ISOLATED =
+            "its slaves are running, but do not replicate from it; check its replication port (haListenPort)";
+
     static final int NO_EPOCH = 0;
     static final GroupView NOTHING_KNOWN =
             new GroupView(0, NO_EPOCH, SyncStateSet.of(-1, java.util.List.of()), java.util.List.of());
@@ -53,6 +56,9 @@ final class SharedState {
 
     /** The rule by which the broker acknowledges writes as master. */
     AckRule ruleInForce = AckRule.ALL_IN_SYNC;
+
+    /** As master: see {@link Evictions#isIsolated}. */
+    boolean isolated;
 
     boolean stopping;
     private long lastQuestion;

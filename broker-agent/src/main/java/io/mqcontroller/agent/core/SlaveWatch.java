@@ -7,7 +7,10 @@ package io.mqcontroller.agent.core;
  */
 final class SlaveWatch {
     private static final long NOT_AHEAD = Long.MAX_VALUE;
+    private static final long NOT_STALLED = Long.MAX_VALUE;
 
+    private long confirmedOffset = CommitRule.NOTHING;
+    private long stalledSinceMs = NOT_STALLED;
     private long caughtUpMs;
     private long markOffset;
     private long markMs;
@@ -27,6 +30,12 @@ final class SlaveWatch {
             return;
         }
         gapSinceMs = SharedState.NEVER;
+        if (progress.ackOffset() >= masterOffset) {
+            stalledSinceMs = NOT_STALLED;
+        } else if (progress.ackOffset() > confirmedOffset || stalledSinceMs == NOT_STALLED) {
+            stalledSinceMs = nowMs;
+        }
+        confirmedOffset = progress.ackOffset();
         if (progress.ackOffset() > masterOffset) {
             aheadOf = Math.min(aheadOf, masterOffset);
         } else if (progress.ackOffset() <= aheadOf) {
@@ -58,6 +67,20 @@ final class SlaveWatch {
         return aheadOf != NOT_AHEAD;
     }
 
+    boolean isConnected() {
+        return gapSinceMs == SharedState.NEVER;
+    }
+
+    /** The slave's last confirmation, also after it has disconnected. */
+    long confirmedOffset() {
+        return confirmedOffset;
+    }
+
+    /** How long the slave has been behind without any progress. */
+    long stalledMs(long nowMs) {
+        return stalledSinceMs == NOT_STALLED ? 0 : nowMs - stalledSinceMs;
+    }
+
     long behindMs(long nowMs) {
         return nowMs - caughtUpMs;
     }
@@ -68,8 +91,6 @@ final class SlaveWatch {
             return SharedState.NEVER;
         }
         long dueMs = caughtUpMs + settings.haMaxTimeSlaveNotCatchupMs();
-        return gapSinceMs == SharedState.NEVER
-                ? dueMs
-                : Math.min(dueMs, gapSinceMs + settings.haConnectionLossGraceMs());
+        return isConnected() ? dueMs : Math.min(dueMs, gapSinceMs + settings.haConnectionLossGraceMs());
     }
 }

@@ -3,13 +3,11 @@ package io.mqcontroller.agent.core;
 import io.mqcontroller.agent.core.AgentAction.Note.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Maintains the SyncStateSet of a master: slaves that are behind or gone leave it, slaves that have caught up join it.
+ * Maintains the SyncStateSet of a master: slaves leave it as {@link Evictions} decides, and slaves that have caught up join it.
  * One change at a time; from before it is asked for until its outcome is known, writes are acknowledged by the union of
  * all sets that may be in force.
  *
@@ -26,14 +24,21 @@ final class SyncStateSetKeeper implements AgentTask {
     /** Between two looks at slaves that are about to join. */
     private static final long LOOK_MS = 20;
 
+    /** The same while a new master holds writes for them. */
+    private static final long URGENT_LOOK_MS = 4;
+
+    /** After a rejected join below the minimum. A new leader rejects slaves until it has received their heartbeats. */
+    private static final long URGENT_RETRY_MS = 100;
+
     private final SharedState shared;
     private final Requests requests;
     private final LeaderSearch search;
     private final Promises promises;
-    private final SortedMap<Long, SlaveWatch> watches = new TreeMap<>();
     private final List<SortedSet<Long>> inDoubt = new ArrayList<>();
     private SyncStateSet confirmed = SharedState.NOTHING_KNOWN.syncStateSet();
     private int epoch = SharedState.NO_EPOCH;
+    private Evictions evictions;
+    private long startedMs;
     private Joining joining;
     private Change sent;
     private long dueMs = SharedState.NEVER;
@@ -52,6 +57,7 @@ final class SyncStateSetKeeper implements AgentTask {
         this.requests = requests;
         this.search = search;
         this.promises = promises;
+        evictions = new Evictions(shared);
     }
 
     SyncStateSet confirmed() {
@@ -75,7 +81,9 @@ final class SyncStateSetKeeper implements AgentTask {
     /** The broker is master under a new epoch. */
     void start() {
         epoch = shared.roleEpoch;
-        watches.clear();
+        evictions = new Evictions(shared);
+        shared.isolated = false;
+        startedMs = shared.nowMs;
         inDoubt.clear();
         joining = null;
         sent = null;
@@ -119,18 +127,39 @@ final class SyncStateSetKeeper implements AgentTask {
 
     @Override
     public long dueMs() {
-        if (!isAtWork() || shared.stopping || sent != null || !search.isWithLeader()) {
+        if (!isAtWork() || shared.stopping) {
             return Long.MAX_VALUE;
         }
-        long earliestMs = joining == null ? Long.MAX_VALUE : SharedState.NEVER;
+        long nextMs = evictions.sampleDueMs();
+        if (sent == null && search.isWithLeader()) {
+            if (isBelowMinimum() && shared.nowMs < startedMs + WriteAdmission.HOLD_MS) {
+                return reportedMs + URGENT_LOOK_MS;
+            }
+            nextMs = Math.min(nextMs, changeDueMs());
+        }
+        return Math.max(nextMs, reportedMs + LOOK_MS);
+    }
+
+    private long changeDueMs() {
+        if (joining != null || suspectsExit()) {
+            return SharedState.NEVER;
+        }
         long askMs = inDoubt.isEmpty() ? Long.MAX_VALUE : dueMs;
         for (long member : confirmed.members()) {
-            SlaveWatch watch = watches.get(member);
-            if (member != shared.brokerId && watch != null) {
-                askMs = Math.min(askMs, Math.max(dueMs, watch.leaveDueMs(shared.settings)));
+            if (member != shared.brokerId) {
+                askMs = Math.min(askMs, Math.max(dueMs, evictions.leaveDueMs(member)));
             }
         }
-        return Math.max(Math.min(earliestMs, askMs), reportedMs + LOOK_MS);
+        return joinDueMs > shared.nowMs ? Math.min(askMs, joinDueMs) : askMs;
+    }
+
+    private boolean isBelowMinimum() {
+        return confirmed.members().size() < shared.report.minInSyncReplicas();
+    }
+
+    /** See {@link Evictions#suspectsExit}. */
+    boolean suspectsExit() {
+        return isAtWork() && evictions.suspectsExit();
     }
 
     /** To be called only with a report that was made after the last step. */
@@ -139,7 +168,8 @@ final class SyncStateSetKeeper implements AgentTask {
             return;
         }
         reportedMs = shared.nowMs;
-        observeSlaves();
+        evictions.observe(confirmed.members());
+        shared.isolated = evictions.isIsolated();
         if (sent == null) {
             SortedSet<Long> leaving = leaving();
             if (!leaving.isEmpty() && joining != null) {
@@ -154,42 +184,9 @@ final class SyncStateSetKeeper implements AgentTask {
         tellIfChanged();
     }
 
-    private void observeSlaves() {
-        BrokerReport report = shared.report;
-        SortedSet<Long> present = new TreeSet<>();
-        for (SlaveProgress slave : report.slaves()) {
-            present.add(slave.brokerId());
-            observe(slave, report.maxOffset());
-        }
-        for (long member : confirmed.members()) {
-            if (member != shared.brokerId && !present.contains(member)) {
-                watch(member).absent(shared.nowMs);
-            }
-        }
-    }
-
-    private void observe(SlaveProgress slave, long maxOffset) {
-        SlaveWatch watch = watch(slave.brokerId());
-        boolean known = watch.hasOtherData();
-        watch.observe(slave, maxOffset, shared.nowMs);
-        if (watch.hasOtherData() && !known) {
-            shared.actions.note(
-                    Kind.SYNC_STATE_SET,
-                    "replica " + slave.brokerId() + " has a log up to " + slave.ackOffset()
-                            + ", but this master's ends at " + maxOffset
-                            + ": the commit logs have diverged, so it stays out of the SyncStateSet. Start it with"
-                            + " the agent, or see the runbook rebuild-replica");
-        }
-    }
-
-    private SlaveWatch watch(long slave) {
-        return watches.computeIfAbsent(slave, id -> new SlaveWatch(shared.nowMs, shared.report.maxOffset()));
-    }
-
     /** How long the slave has been behind, for people. */
     long behindMs(long slave) {
-        SlaveWatch watch = watches.get(slave);
-        return watch == null ? 0 : watch.behindMs(shared.nowMs);
+        return evictions.watch(slave).behindMs(shared.nowMs);
     }
 
     private SortedSet<Long> leaving() {
@@ -200,7 +197,7 @@ final class SyncStateSetKeeper implements AgentTask {
         }
         SortedSet<Long> leaving = new TreeSet<>(confirmed.members());
         leaving.remove(shared.brokerId);
-        leaving.removeIf(id -> shared.nowMs < watch(id).leaveDueMs(shared.settings));
+        leaving.removeIf(id -> shared.nowMs < evictions.leaveDueMs(id));
         return leaving;
     }
 
@@ -211,13 +208,14 @@ final class SyncStateSetKeeper implements AgentTask {
     private void propose(SortedSet<Long> leaving) {
         SortedSet<Long> wanted = new TreeSet<>(confirmed.members());
         wanted.removeAll(leaving);
+        leaving.forEach(evictions::onEvicted);
         ask(wanted.equals(confirmed.members()) ? inDoubt.get(inDoubt.size() - 1) : wanted);
     }
 
     private void join() {
         if (joining == null) {
             SortedSet<Long> ready = reached(shared.report.confirmOffset());
-            ready.removeAll(confirmed.members());
+            ready.removeIf(id -> confirmed.members().contains(id) || evictions.backsOff(id));
             if (!ready.isEmpty() && mayAdmit()) {
                 joining = new Joining(ready, -1);
             }
@@ -227,15 +225,17 @@ final class SyncStateSetKeeper implements AgentTask {
             joining = new Joining(joining.slaves, shared.report.maxOffset());
         }
         SortedSet<Long> ready = reached(joining.markOffset);
-        if (ready.containsAll(joining.slaves) && search.isWithLeader()) {
+        // The first slaves to arrive do not wait for the others, which try again.
+        ready.retainAll(joining.slaves);
+        if (!ready.isEmpty() && search.isWithLeader()) {
             SortedSet<Long> wanted = new TreeSet<>(confirmed.members());
-            wanted.addAll(joining.slaves);
+            wanted.addAll(ready);
             joining = null;
             ask(wanted);
-        } else if (joining.slaves.stream()
-                .anyMatch(id -> shared.nowMs >= watch(id).leaveDueMs(shared.settings))) {
+        } else if (joining.slaves.stream().anyMatch(id -> shared.nowMs >= evictions.leaveDueMs(id))) {
+            joining.slaves.forEach(evictions::onEvicted);
             joining = null;
-            joinDueMs = shared.nowMs + RETRY_MS;
+            joinDueMs = shared.nowMs + (isBelowMinimum() ? URGENT_RETRY_MS : RETRY_MS);
         }
     }
 
@@ -249,7 +249,7 @@ final class SyncStateSetKeeper implements AgentTask {
             boolean inThisEpoch = slave.ackOffset() >= shared.report.epochStartOffset();
             if (slave.connected()
                     && !slave.learner()
-                    && !watch(slave.brokerId()).hasOtherData()
+                    && !evictions.watch(slave.brokerId()).hasOtherData()
                     && inThisEpoch
                     && slave.ackOffset() >= offset) {
                 reached.add(slave.brokerId());
@@ -291,6 +291,9 @@ final class SyncStateSetKeeper implements AgentTask {
         boolean later = refused.certain && !soon && answer.reason() != ControllerAnswer.Reason.OVERLOADED;
         dueMs = soon ? SharedState.NEVER : shared.nowMs + RETRY_MS;
         joinDueMs = later ? shared.nowMs + shared.settings.checkSyncStateSetPeriodMs() : dueMs;
+        if (isBelowMinimum() && answer.reason() == ControllerAnswer.Reason.REPLICA_NOT_ALIVE) {
+            joinDueMs = shared.nowMs + URGENT_RETRY_MS;
+        }
         if (!soon) {
             shared.actions.note(Kind.SYNC_STATE_SET, refused.set + " is rejected: " + answer.message());
         }

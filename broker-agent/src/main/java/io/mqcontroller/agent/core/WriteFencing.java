@@ -65,7 +65,11 @@ final class WriteFencing implements AgentTask {
 
     private long untilMs() {
         // Until the first lease the controllers may elect a former member, which would lack what is written here.
-        if (!shared.isMaster() || !lease.wasGranted() || shared.stopping || shared.nowMs < promises.untilMs()) {
+        if (!shared.isMaster()
+                || !lease.wasGranted()
+                || shared.stopping
+                || shared.isolated
+                || shared.nowMs < promises.untilMs()) {
             return FENCED;
         }
         long untilMs =
@@ -105,6 +109,9 @@ final class WriteFencing implements AgentTask {
     private String whyNot() {
         if (shared.stopping) {
             return "the agent stops";
+        }
+        if (shared.isolated) {
+            return SharedState.ISOLATED;
         }
         if (shared.nowMs < promises.untilMs()) {
             return "it has promised a peer not to accept writes";

@@ -73,6 +73,7 @@ public record AgentConfig(
     public static final List<String> OWN_KEYS = List.of(
             "masterLeaseMillis",
             "masterLeaseMode",
+            "haStragglerMillis",
             "relaySendsAtStopMillis",
             "brokerCompanion",
             "killFrozenBroker",
@@ -131,6 +132,7 @@ public record AgentConfig(
         long controllerPeriodMs = reader.number("syncControllerMetadataPeriod", 10_000, 100, 600_000);
         long setPeriodMs = reader.number("checkSyncStateSetPeriod", 5_000, 50, 600_000);
         long catchUpMs = reader.number("haMaxTimeSlaveNotCatchup", 15_000, 500, 600_000);
+        long stragglerMs = reader.number("haStragglerMillis", 400, 0, 600_000);
         long relayMs = reader.number("relaySendsAtStopMillis", DEFAULT_RELAY_MS, 0, 600_000);
         boolean companion = reader.bool("brokerCompanion", true);
         boolean killFrozenBroker = reader.bool("killFrozenBroker", false);
@@ -164,6 +166,7 @@ public record AgentConfig(
                 setPeriodMs,
                 catchUpMs,
                 plain.haConnectionLossGraceMs(),
+                stragglerMs,
                 plain.requestTimeoutMs());
         return new AgentConfig(
                 settings,

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.io.IOException;
@@ -268,6 +269,7 @@ public final class BrokerAgent {
                 position.confirmOffset(),
                 position.epochStartOffset(),
                 replica.wantedAckRule(),
+                replica.durability().map(Durability::minInSyncReplicas).orElse(1),
                 probe.unfit(),
                 slaves);
     }

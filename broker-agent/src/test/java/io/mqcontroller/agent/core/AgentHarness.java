@@ -26,6 +26,7 @@ final class AgentHarness {
     long maxOffset = 100;
     long confirmOffset = 100;
     AckRule wanted = AckRule.ALL_IN_SYNC;
+    int minimum = 1;
     String unfit = "";
     List<SlaveProgress> slaves = List.of();
     long connection;
@@ -70,7 +71,7 @@ final class AgentHarness {
     }
 
     BrokerReport report() {
-        return new BrokerReport(lastEpoch, maxOffset, confirmOffset, 0, wanted, unfit, slaves);
+        return new BrokerReport(lastEpoch, maxOffset, confirmOffset, 0, wanted, minimum, unfit, slaves);
     }
 
     AgentHarness tick() {
@@ -229,6 +230,7 @@ final class AgentHarness {
                 settings.checkSyncStateSetPeriodMs(),
                 settings.haMaxTimeSlaveNotCatchupMs(),
                 settings.haConnectionLossGraceMs(),
+                settings.haStragglerMs(),
                 settings.requestTimeoutMs());
     }
 

@@ -122,6 +122,7 @@ final class RoleMutants {
                 report.confirmOffset(),
                 report.epochStartOffset(),
                 rule,
+                report.minInSyncReplicas(),
                 report.unfit(),
                 slaves);
     }

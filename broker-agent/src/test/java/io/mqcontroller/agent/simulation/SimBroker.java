@@ -92,6 +92,7 @@ final class SimBroker extends SimProcess implements Broker {
                 sound.checkSyncStateSetPeriodMs(),
                 plan.haMaxTimeSlaveNotCatchupMs(),
                 sound.haConnectionLossGraceMs(),
+                sound.haStragglerMs(),
                 sound.requestTimeoutMs());
     }
 
@@ -361,6 +362,7 @@ final class SimBroker extends SimProcess implements Broker {
                 confirmOffset(),
                 epochStart,
                 wantedRule,
+                1,
                 unfit,
                 isMaster() ? replication.progress() : List.of());
     }

@@ -1,0 +1,185 @@
+package io.mqcontroller.agent.core;
+
+import io.mqcontroller.agent.core.AgentAction.Note.Kind;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides which slaves leave a master's SyncStateSet, and when they may return. One instance serves one masterEpoch.
+ *
+ * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves
+ * much sooner. It is measured against the other members, not against the master, so a slow or isolated master finds no straggler, and
+ * enough members always remain.
+ *
+ * <p>A master that reaches too few slaves, although the controllers receive their heartbeats, is isolated. It evicts none of them,
+ * because only a member can replace it.
+ */
+@NullMarked
+final class Evictions {
+    private static final int SAMPLES_PER_LIMIT = 4;
+    private static final long LATE_SAMPLE_MS = 200;
+
+    /** Added to the time in which the controllers find hung slaves dead. A slave may wait this long for a new topic. */
+    private static final long ISOLATION_MARGIN_MS = 3_000;
+
+    private static final long NOT_ISOLATED = Long.MAX_VALUE;
+
+    private final SharedState shared;
+    private final long limitMs;
+    private final SortedMap<Long, SlaveWatch> watches = new TreeMap<>();
+    private final SortedMap<Long, Straggling> straggling = new TreeMap<>();
+
+    /** The slaves of the confirmed set. */
+    private List<Long> members = List.of();
+
+    private long observedMs;
+    private long isolatedSinceMs = NOT_ISOLATED;
+
+    Evictions(SharedState shared) {
+        this.shared = shared;
+        limitMs = shared.settings.haStragglerMs();
+        observedMs = shared.nowMs;
+    }
+
+    /** Takes in the broker's report. */
+    void observe(Set<Long> confirmed) {
+        members = confirmed.stream().filter(id -> id != shared.brokerId).toList();
+        Set<Long> absent = new TreeSet<>(watches.keySet());
+        absent.addAll(members);
+        for (SlaveProgress slave : shared.report.slaves()) {
+            absent.remove(slave.brokerId());
+            observeSlave(slave, shared.report.maxOffset());
+        }
+        absent.forEach(id -> watch(id).absent(shared.nowMs));
+        compareSlaves();
+        isolatedSinceMs = seemsIsolated() ? Math.min(isolatedSinceMs, shared.nowMs) : NOT_ISOLATED;
+        observedMs = shared.nowMs;
+    }
+
+    private void observeSlave(SlaveProgress slave, long maxOffset) {
+        SlaveWatch watch = watch(slave.brokerId());
+        boolean known = watch.hasOtherData();
+        watch.observe(slave, maxOffset, shared.nowMs);
+        if (watch.hasOtherData() && !known) {
+            shared.actions.note(
+                    Kind.SYNC_STATE_SET,
+                    "replica " + slave.brokerId() + " has a log up to " + slave.ackOffset()
+                            + ", but this master's ends at " + maxOffset
+                            + ": the commit logs have diverged, so it stays out of the SyncStateSet. Start it with"
+                            + " the agent, or see the runbook rebuild-replica");
+        }
+    }
+
+    private void compareSlaves() {
+        if (shared.nowMs - observedMs > limitMs / SAMPLES_PER_LIMIT + LATE_SAMPLE_MS) {
+            // This process was held up, so a confirmation may be waiting in a socket.
+            straggling.values().forEach(Straggling::restartMeasurement);
+        }
+        List<Long> offsets = members.stream()
+                .map(this::watch)
+                .filter(watch -> watch.isConnected() && !watch.hasOtherData())
+                .map(SlaveWatch::confirmedOffset)
+                .toList();
+        long target = evictsStragglers()
+                ? CommitRule.offsetWithCopies(floor(), shared.report.maxOffset(), offsets)
+                : CommitRule.NOTHING;
+        watches.forEach((id, watch) -> straggling(id).observe(watch.confirmedOffset(), target, shared.nowMs));
+    }
+
+    private boolean seemsIsolated() {
+        int minimum = shared.report.minInSyncReplicas();
+        long replicating = shared.report.slaves().stream()
+                .filter(slave -> !slave.learner())
+                .filter(slave -> replicates(slave.brokerId(), shared.settings.haConnectionLossGraceMs()))
+                .count();
+        long othersAlive = shared.view.replicas().stream()
+                .filter(replica -> replica.alive() && replica.brokerId() != shared.brokerId)
+                .count();
+        return isAllAck()
+                && replicating + 1 < minimum
+                && othersAlive >= minimum
+                && members.stream().anyMatch(this::isAlive);
+    }
+
+    /** Whether the other replicas should continue without this master. */
+    boolean isIsolated() {
+        return observedMs - shared.settings.heartbeatTimeoutMs() - ISOLATION_MARGIN_MS >= isolatedSinceMs;
+    }
+
+    /** When a member, or a slave that is joining, stops counting if nothing more is heard of it. */
+    long leaveDueMs(long slave) {
+        SlaveWatch watch = watch(slave);
+        if (isolatedSinceMs != NOT_ISOLATED && members.contains(slave) && isAlive(slave) && !watch.hasOtherData()) {
+            return Long.MAX_VALUE;
+        }
+        boolean immediately = watch.isConnected()
+                ? straggling(slave).isOverdue(observedMs)
+                : straggling(slave).lags() || !isAlive(slave);
+        return immediately ? SharedState.NEVER : watch.leaveDueMs(shared.settings);
+    }
+
+    void onEvicted(long slave) {
+        if (watch(slave).isConnected() && straggling(slave).isOverdue(observedMs)) {
+            straggling(slave).onEvicted(shared.nowMs);
+            shared.actions.note(
+                    Kind.SYNC_STATE_SET,
+                    "replica " + slave + " has lagged behind the other slaves for " + limitMs
+                            + " ms (haStragglerMillis); it rejoins after a back-off");
+        }
+    }
+
+    /** A back-off is waived while the members alone cannot keep the group writable and redundant. */
+    boolean backsOff(long slave) {
+        long replicating =
+                members.stream().filter(id -> replicates(id, limitMs)).count();
+        return straggling(slave).backsOff(shared.nowMs) && replicating + 1 >= floor();
+    }
+
+    /** Whether a member has just lost its connection, and the controllers may soon know that it has exited. */
+    boolean suspectsExit() {
+        return members.stream()
+                .anyMatch(id -> !watch(id).isConnected()
+                        && isAlive(id)
+                        && shared.nowMs < watch(id).leaveDueMs(shared.settings));
+    }
+
+    /** When the slaves must be compared again. */
+    long sampleDueMs() {
+        return evictsStragglers() && watches.size() >= floor()
+                ? observedMs + limitMs / SAMPLES_PER_LIMIT
+                : Long.MAX_VALUE;
+    }
+
+    SlaveWatch watch(long slave) {
+        return watches.computeIfAbsent(slave, id -> new SlaveWatch(shared.nowMs, shared.report.maxOffset()));
+    }
+
+    private Straggling straggling(long slave) {
+        return straggling.computeIfAbsent(slave, id -> new Straggling(limitMs));
+    }
+
+    private boolean replicates(long slave, long withinMs) {
+        return watch(slave).isConnected() && watch(slave).stalledMs(shared.nowMs) < withinMs;
+    }
+
+    private boolean isAlive(long slave) {
+        return shared.replica(slave).filter(ReplicaView::alive).isPresent();
+    }
+
+    /** The number of members that remain after the eviction of stragglers. */
+    private int floor() {
+        return Math.max(2, shared.report.minInSyncReplicas());
+    }
+
+    private boolean evictsStragglers() {
+        return limitMs > 0 && isAllAck();
+    }
+
+    private boolean isAllAck() {
+        return shared.report.wantedAckRule() == AckRule.ALL_IN_SYNC;
+    }
+}

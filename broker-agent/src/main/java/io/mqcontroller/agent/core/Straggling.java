@@ -1,0 +1,62 @@
+package io.mqcontroller.agent.core;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Measures how long one slave has lacked what the other slaves have, and the back-off that follows its eviction. */
+@NullMarked
+final class Straggling {
+    private static final long MIN_BACKOFF_MS = 5_000;
+    private static final long MAX_BACKOFF_MS = 60_000;
+    private static final long FORGIVEN_AFTER_MS = 5 * MAX_BACKOFF_MS;
+
+    private final long limitMs;
+    private long lackedOffset = CommitRule.NOTHING;
+    private long lackedSinceMs;
+    private int evictions;
+    private long readmissionMs = SharedState.NEVER;
+
+    Straggling(long limitMs) {
+        this.limitMs = limitMs;
+    }
+
+    /** @param target what enough other members have confirmed */
+    void observe(long confirmed, long target, long nowMs) {
+        if (confirmed >= target) {
+            lackedOffset = CommitRule.NOTHING;
+        } else if (confirmed >= lackedOffset) {
+            lackedOffset = target;
+            lackedSinceMs = nowMs;
+        }
+        if (backsOff(nowMs) && isOverdue(nowMs)) {
+            beginBackoff(nowMs);
+        }
+    }
+
+    void restartMeasurement() {
+        lackedOffset = CommitRule.NOTHING;
+    }
+
+    boolean lags() {
+        return lackedOffset != CommitRule.NOTHING;
+    }
+
+    boolean isOverdue(long nowMs) {
+        return lags() && nowMs - lackedSinceMs >= limitMs;
+    }
+
+    /** A repeated request for the same eviction counts once. */
+    void onEvicted(long nowMs) {
+        if (!backsOff(nowMs)) {
+            evictions = nowMs - FORGIVEN_AFTER_MS > readmissionMs ? 1 : evictions + 1;
+            beginBackoff(nowMs);
+        }
+    }
+
+    private void beginBackoff(long nowMs) {
+        readmissionMs = nowMs + SwitchFailures.delayMs(evictions, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
+    }
+
+    boolean backsOff(long nowMs) {
+        return nowMs < readmissionMs;
+    }
+}

@@ -1,0 +1,158 @@
+package io.mqcontroller.agent.core;
+
+import static io.mqcontroller.agent.core.AgentHarness.group;
+import static io.mqcontroller.agent.core.AgentHarness.ids;
+import static io.mqcontroller.agent.core.AgentHarness.slave;
+import static io.mqcontroller.agent.core.AgentHarness.view;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.ControllerRequest.AlterSyncStateSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests a master with two slaves, all-ack and a minimum of two, on a virtual clock. */
+@NullMarked
+class EvictionsTest {
+    private static final long STEP_MS = 10;
+
+    private final AgentHarness agent = new AgentHarness();
+
+    @BeforeEach
+    void becomeMaster() {
+        agent.minimum = 2;
+        agent.grantsMs = 2_000;
+        agent.master(1, 2, 3);
+    }
+
+    @Test
+    void aStragglerLeavesWithinHalfASecond() {
+        assertEquals(ids(1, 2, 3), write(390, 2));
+        assertEquals(ids(1, 2), write(110, 2));
+    }
+
+    @Test
+    void aStragglerStaysWithoutAllAckOrIfTheMinimumNeedsIt() {
+        agent.minimum = 3;
+        assertEquals(ids(1, 2, 3), write(3_000, 2));
+        agent.minimum = 2;
+        agent.wanted = AckRule.WEAKER;
+        assertEquals(ids(1, 2, 3), write(3_000, 2));
+    }
+
+    @Test
+    void theLastSlaveHasTheFullTimeEvenWithAMinimumOfOne() {
+        agent.minimum = 1;
+        write(500, 2);
+        assertEquals(ids(1, 2), write(14_900));
+        assertEquals(ids(1), write(200));
+    }
+
+    @Test
+    void aPauseOfTheMasterIsNotBlamedOnASlave() {
+        write(50, 2);
+        assertFalse(agent.after(900).asks(AlterSyncStateSet.class));
+    }
+
+    @Test
+    void readmissionNeedsATimeOfKeepingUpThatDoubles() {
+        write(8_000, 2);
+        assertEquals(ids(1, 2), write(4_900, 2, 3));
+        assertEquals(ids(1, 2, 3), write(200, 2, 3));
+        write(500, 2);
+        assertEquals(ids(1, 2), write(9_900, 2, 3));
+        assertEquals(ids(1, 2, 3), write(200, 2, 3));
+    }
+
+    @Test
+    void aSlaveThatBacksOffReplacesTheNextStraggler() {
+        write(500, 2);
+        assertEquals(ids(1, 3), write(1_000, 3));
+    }
+
+    @Test
+    void aSlaveThatHangsWhileItJoinsIsNotWaitedFor() {
+        agent.push(view(1, 5, 9, 1, 2)).tick();
+        assertEquals(ids(1, 2, 3), agent.core.status().acking());
+        assertEquals(ids(1, 2), write(500, 2));
+    }
+
+    @Test
+    void aSlaveJoinsWithoutAnotherThatHangs() {
+        agent.push(view(1, 5, 9, 1)).tick();
+        write(20, 2);
+        assertEquals(ids(1, 2), agent.core.status().confirmed().members());
+    }
+
+    @Test
+    void aRejectedJoinIsRetriedSoonBelowTheMinimum() {
+        agent.push(view(1, 5, 9, 1)).tick().tick();
+        agent.refuse(AlterSyncStateSet.class, ControllerAnswer.Reason.REPLICA_NOT_ALIVE);
+        assertTrue(agent.pass(150).asks(AlterSyncStateSet.class));
+    }
+
+    @Test
+    void aDisconnectedSlaveLeavesWithTheFirstWriteThatItDelaysAndReturnsWithoutBackoff() {
+        agent.slaves = List.of(slave(2, 100));
+        assertFalse(agent.tick().asks(AlterSyncStateSet.class));
+        assertEquals(ids(1, 2), write(STEP_MS, 2));
+        agent.slaves = List.of(slave(2, 100), slave(3, 100));
+        assertEquals(ids(1, 2, 3), write(50, 2, 3));
+    }
+
+    @Test
+    void slavesThatHaveExitedLeaveImmediatelyEvenBelowTheMinimum() {
+        agent.slaves = List.of();
+        GroupView view = view(1, 5, 8, 1, 2, 3);
+        List<ReplicaView> replicas = view.replicas().stream()
+                .map(one -> new ReplicaView(one.brokerId(), one.address(), one.haAddress(), one.brokerId() == 1, true))
+                .toList();
+        agent.tick()
+                .answer(ControllerRequest.GetGroup.class, group(new GroupView(1, 5, view.syncStateSet(), replicas)));
+        assertEquals(ids(1), agent.pass(20).request(AlterSyncStateSet.class).newSet());
+    }
+
+    @Test
+    void anIsolatedMasterKeepsItsSlavesElectableAndAsksToBeReplaced() {
+        write(4_000);
+        assertTrue(agent.isWritable());
+        assertEquals(ids(1, 2, 3), write(16_000));
+        agent.slaves = List.of();
+        assertEquals(ids(1, 2, 3), write(2_000));
+        assertFalse(agent.isWritable());
+        assertEquals(SharedState.ISOLATED, agent.heartbeat().unfit());
+
+        agent.slaves = List.of(slave(2, 100));
+        assertEquals(ids(1, 2), write(100, 2));
+        assertTrue(agent.isWritable());
+        assertEquals("", agent.heartbeat().unfit());
+    }
+
+    /** Appends for a while, with a leader that grants each change. Returns the replicas that writes wait for afterwards. */
+    private Set<Long> write(long forMs, long... confirming) {
+        for (long ms = 0; ms < forMs; ms += STEP_MS) {
+            agent.maxOffset++;
+            agent.slaves = agent.slaves.stream()
+                    .map(one -> ids(confirming).contains(one.brokerId()) ? slave(one.brokerId(), agent.maxOffset) : one)
+                    .toList();
+            agent.confirmOffset = agent.slaves.stream()
+                    .filter(one -> agent.core.status().acking().contains(one.brokerId()))
+                    .mapToLong(SlaveProgress::ackOffset)
+                    .min()
+                    .orElse(agent.maxOffset);
+            if (agent.after(STEP_MS).asks(AlterSyncStateSet.class)) {
+                long[] set = agent.request(AlterSyncStateSet.class).newSet().stream()
+                        .mapToLong(Long::longValue)
+                        .toArray();
+                agent.answer(
+                        AlterSyncStateSet.class,
+                        group(view(1, 5, agent.core.status().confirmed().epoch() + 1, set)));
+            }
+        }
+        return agent.core.status().acking();
+    }
+}

@@ -20,7 +20,7 @@ import java.util.Objects;
  * @param checkSyncStateSetPeriodMs after which a refused change of the set is tried again
  * @param haMaxTimeSlaveNotCatchupMs a slave that is behind for longer leaves the SyncStateSet
  * @param haConnectionLossGraceMs a slave whose connection is gone for longer leaves it
- * @param haStragglerMs {@code haStragglerMillis}: with all-ack, so does one that lags behind the other slaves for longer; 0: never
+ * @param haStragglerMs with all-ack, so does one that lags behind the other slaves for longer; 0: never
  * @param requestTimeoutMs a leader that answers nothing for so long is left; a slow line gets more time
  */
 public record AgentSettings(

@@ -19,6 +19,10 @@ public record CommitRule(long master, Set<Long> members, int recorded, int minim
     /** Lies before every message. */
     public static final long NOTHING = -1;
 
+    public CommitRule withMinimum(int changed) {
+        return changed == minimum ? this : new CommitRule(master, members, recorded, changed);
+    }
+
     public boolean hasMinimum() {
         return recorded >= minimum;
     }

@@ -7,7 +7,9 @@ import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
+import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
 import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
 import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
@@ -75,6 +77,7 @@ final class AgentAssembly {
     private final RouteHandover routes;
     private final ClientForwarding forwarding;
     private final ConfirmedHaService replication;
+    private final HeldWrites held;
     private final BrokerTables tables;
     private final StoreRoleSwitch roles;
     private final StoreHealth health;
@@ -119,6 +122,10 @@ final class AgentAssembly {
                 master -> new ReplicaLog(client(), GroupIdentity.of(names), master, REPLICA_LOG_TIMEOUT_MS),
                 this::isInSyncStateSet,
                 tables.topicGuard());
+        held = new HeldWrites(
+                () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-held-writes")));
         replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         roles = new StoreRoleSwitch(
@@ -136,6 +143,7 @@ final class AgentAssembly {
                 new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),
                 tables,
                 writes,
+                held,
                 forwarding,
                 peers,
                 durability);
@@ -229,9 +237,9 @@ final class AgentAssembly {
         // The topic first: a sync must not come between the check of the permit and the append.
         return List.of(
                 tables.topicHook(),
-                new PermitHook(
-                        writes, StoreInternals.innermost(broker.getMessageStore()), health, services::areRunning),
+                new PermitHook(writes, health, services::areRunning),
                 new SentBackHook(writes),
+                new MinimumHook(writes, replication::commitRule),
                 admission.bornHosts());
     }
 
@@ -240,6 +248,7 @@ final class AgentAssembly {
         RequestRouting routing = new RequestRouting(broker, tables);
         routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
         routing.serveResends(writes);
+        routing.admitWrites(held, writes, replication::commitRule);
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
     }
 

@@ -9,7 +9,6 @@ import io.mqcontroller.agent.rocketmq.resend.ResendClient;
 import io.mqcontroller.agent.rocketmq.resend.ResentMessages;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.Durability;
-import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.truncation.TruncationService;
 import java.io.IOException;
@@ -80,8 +79,7 @@ final class LossTracking implements AutoCloseable {
 
     private void updateWatermark() {
         try {
-            MasterRole role = roles.leading();
-            long confirmed = role == null ? 0 : replication.confirmedByAll(role.brokerId());
+            long confirmed = roles.leading() == null ? 0 : replication.committedOffset();
             // The permit is checked afterwards: a fenced master acknowledges nothing, whatever its slaves have.
             replication
                     .ackWatermark()

@@ -1,9 +1,12 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.fencing.AdmittingProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
+import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
@@ -32,7 +35,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.Pair;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 
@@ -60,9 +66,25 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                             tables::master,
                             staleness::ofOffsets,
                             held.forwarder()),
-                    stock -> new PopRequestProcessor(stock, writes::mayBegin, held, tables::master, held.forwarder()),
+                    stock -> new PopRequestProcessor(stock, writes, held, tables::master, held.forwarder()),
                     stock -> new ReadRequestProcessor(stock, staleness::ofRole),
                     stock -> new StartingPointProcessor(stock, held.offsetQueries()));
+        }
+    }
+
+    /** Needs the processors of all writes to be registered. */
+    void admitWrites(HeldWrites held, WritesInProgress writes, Supplier<CommitRule> rule) {
+        int[] codes = IntStream.concat(ClientRequests.writeCodes(), IntStream.of(AgentRequest.RESEND_STORE.code()))
+                .toArray();
+        for (RemotingServer port : ports()) {
+            for (int code : codes) {
+                Pair<NettyRequestProcessor, ExecutorService> served = port.getProcessorPair(code);
+                if (served != null) {
+                    ExecutorService threads = served.getObject2();
+                    port.registerProcessor(
+                            code, new AdmittingProcessor(served.getObject1(), threads, held, writes, rule), threads);
+                }
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
@@ -10,6 +11,7 @@ import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
@@ -56,6 +58,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final LogExtentWatch extent;
     private final BrokerTables tables;
     private final WritesInProgress writes;
+    private final HeldWrites held;
     private final ClientForwarding forwarding;
     private final PeerClient peers;
     private final Supplier<Durability> durability;
@@ -88,6 +91,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             Store parts,
             BrokerTables tables,
             WritesInProgress writes,
+            HeldWrites held,
             ClientForwarding forwarding,
             PeerClient peers,
             Supplier<Durability> durability) {
@@ -102,6 +106,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         extent = parts.extent();
         this.tables = tables;
         this.writes = writes;
+        this.held = held;
         this.forwarding = forwarding;
         this.peers = peers;
         this.durability = durability;
@@ -178,11 +183,13 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public void becomeMaster(MasterRole role) throws Exception {
+        held.onPromotion();
         roles.becomeMaster(role);
     }
 
     @Override
     public void becomeSlave(SlaveRole role) throws Exception {
+        held.onDemotion();
         roles.becomeSlave(role);
     }
 
@@ -198,6 +205,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public void awaitWritesEnd() {
+        held.onDemotion();
         writes.awaitNoneOrThrow();
         tables.handOver();
     }
@@ -221,7 +229,14 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public void acknowledgeBy(SortedSet<Long> members) {
-        replication.setSyncStateSet(members);
+        acknowledgeBy(members, members.size());
+    }
+
+    @Override
+    public void acknowledgeBy(SortedSet<Long> members, int recorded) {
+        CommitRule rule = replication.ruleFor(members, recorded);
+        held.onSyncStateSet(rule.hasMinimum());
+        replication.commitBy(rule);
     }
 
     @Override

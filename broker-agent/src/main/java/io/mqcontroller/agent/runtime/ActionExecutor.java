@@ -175,7 +175,8 @@ final class ActionExecutor implements AgentAction.Executor {
 
     @Override
     public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
-        parts.replica().acknowledgeBy(action.acking());
+        parts.replica()
+                .acknowledgeBy(action.acking(), action.confirmed().members().size());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.spi;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
@@ -67,6 +68,15 @@ public interface BrokerReplica {
      * under way it is the union of the old and the new set.
      */
     void acknowledgeBy(SortedSet<Long> members);
+
+    /**
+     * The same for a broker that applies a {@link CommitRule}.
+     *
+     * @param recorded how many of the members the controllers have confirmed
+     */
+    default void acknowledgeBy(SortedSet<Long> members, int recorded) {
+        acknowledgeBy(members);
+    }
 
     /**
      * The permit is about to be paused for some hundred milliseconds, and then given again, here or to another replica:

@@ -133,7 +133,8 @@ public final class TestCluster implements AutoCloseable {
         public Builder longTimeouts() {
             controllerKeys.putAll(ControllerCluster.LONG_TIMEOUTS);
             return controllerKey("brokerConnectionLossGraceMs", "1000")
-                    .brokerKey("controllerHeartBeatTimeoutMills", LONG_HEARTBEAT_TIMEOUT_MS);
+                    .brokerKey("controllerHeartBeatTimeoutMills", LONG_HEARTBEAT_TIMEOUT_MS)
+                    .brokerKey("haStragglerMillis", LONG_HEARTBEAT_TIMEOUT_MS);
         }
 
         /** Where its processes run. */

@@ -1,11 +1,9 @@
 package io.mqcontroller.it.reference;
 
-import static io.mqcontroller.it.application.ReferenceEvent.BOTH_SLAVES_DOWN;
 import static io.mqcontroller.it.application.ReferenceEvent.MASTER_HANGS;
 import static io.mqcontroller.it.application.ReferenceEvent.MASTER_KILLED;
 import static io.mqcontroller.it.application.ReferenceEvent.MASTER_RESTARTED;
 import static io.mqcontroller.it.application.ReferenceEvent.MASTER_STOPPED;
-import static io.mqcontroller.it.application.ReferenceEvent.SLAVE_HANGS;
 import static io.mqcontroller.it.application.ReferenceEvent.SWITCHOVER;
 import static io.mqcontroller.it.application.ReferenceEvent.SWITCHOVER_WITH_REBALANCE;
 
@@ -24,30 +22,10 @@ record ExpectedFailure(String defect, Check check, Set<MessageKind> kinds, Set<R
     /** The only list of expected failures. Delete an entry together with its defect. */
     static final List<ExpectedFailure> ALL = List.of(
             new ExpectedFailure(
-                    "a master below minInSyncReplicas uses up a transaction's checks, and discards it",
-                    Check.LOST,
-                    Set.of(MessageKind.TRANSACTION, MessageKind.CHECKED),
-                    Set.of(BOTH_SLAVES_DOWN)),
-            new ExpectedFailure(
-                    "a new master rejects sends until a slave has joined",
-                    Check.FAILED_SEND,
-                    ANY_KIND,
-                    Set.of(MASTER_RESTARTED, MASTER_KILLED, SWITCHOVER_WITH_REBALANCE, MASTER_STOPPED, SWITCHOVER)),
-            new ExpectedFailure(
-                    "sends wait for a hung slave until haMaxTimeSlaveNotCatchup",
-                    Check.FAILED_SEND,
-                    ANY_KIND,
-                    Set.of(SLAVE_HANGS)),
-            new ExpectedFailure(
                     "a planned role change does not hand over all progress of transactions, timers and consumers",
                     Check.REPEATED,
                     ANY_KIND,
                     Set.of(SWITCHOVER_WITH_REBALANCE, MASTER_STOPPED, SWITCHOVER)),
-            new ExpectedFailure(
-                    "writes that time out behind a hung slave are stored, and are written again",
-                    Check.REPEATED,
-                    ANY_KIND,
-                    Set.of(SLAVE_HANGS)),
             new ExpectedFailure(
                     "a new master does not know the locks of ordered queues",
                     Check.HELD_CONCURRENTLY,

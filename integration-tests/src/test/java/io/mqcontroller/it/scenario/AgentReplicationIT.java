@@ -11,7 +11,10 @@ import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.remoting.RemotingClient;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +67,7 @@ class AgentReplicationIT extends ClusterScenario {
     }
 
     @Test
-    void withTooFewInSyncReplicasSendsAreRefusedUntilTheSlaveIsBack() {
+    void withTooFewInSyncReplicasSendsAreRefusedUntilTheSlaveIsBack() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         long master = before.master().orElseThrow();
         Broker slave = slaveOf(before);
@@ -79,6 +82,7 @@ class AgentReplicationIT extends ClusterScenario {
             assertEquals(
                     List.of(),
                     whileAlone.stream().filter(send -> !isRefused(send)).toList());
+            assertRejectsOtherWrites(cluster.broker(master));
 
             slave.start();
             GroupView after = cluster.awaitAllInSync();
@@ -87,6 +91,34 @@ class AgentReplicationIT extends ClusterScenario {
             workload.finishAndCheck();
         } finally {
             setMinInSyncReplicas(cluster.broker(master), 1);
+        }
+    }
+
+    private static void assertRejectsOtherWrites(Broker master) throws IOException {
+        Map<String, Integer> codes = Map.of(
+                "send-back",
+                36,
+                "batch",
+                320,
+                "reply",
+                325,
+                "recall",
+                370,
+                "pop",
+                200_050,
+                "ack",
+                200_051,
+                "batch ack",
+                200_151,
+                "invisible time",
+                200_053);
+        try (RemotingClient client = new RemotingClient(master.address())) {
+            for (Map.Entry<String, Integer> write : codes.entrySet()) {
+                assertEquals(
+                        "in-sync replicas not enough: 1 of minInSyncReplicas=2; nothing was stored",
+                        client.call(write.getValue(), Map.of(), "", 30_000).remark(),
+                        write.getKey());
+            }
         }
     }
 

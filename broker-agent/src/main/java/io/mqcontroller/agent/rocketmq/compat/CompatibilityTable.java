@@ -190,6 +190,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + HA_SERVICE,
                             "init start shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
                             "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
+                            "maybeExpandInSyncStateSet setLocalBrokerId",
                             "addConnection removeConnection getConnectionList notifyTransferSome"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
                     overrides(

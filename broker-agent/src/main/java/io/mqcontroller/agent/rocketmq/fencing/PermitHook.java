@@ -7,7 +7,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.transaction.TransactionalMessageCheckService;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.hook.PutMessageHook;
@@ -15,11 +14,11 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
  * Checks the write permit, and that there is room, before each append of the store: also of messages that the broker writes itself.
- * Services that can't cope with a refusal wait, also while the store would reject them for {@code minInSyncReplicas}.
+ * Services that can't cope with a refusal wait.
  *
  * @param servicesRun see {@link MasterServices}
  */
-public record PermitHook(WritesInProgress writes, MessageStore store, StoreHealth health, BooleanSupplier servicesRun)
+public record PermitHook(WritesInProgress writes, StoreHealth health, BooleanSupplier servicesRun)
         implements PutMessageHook {
     /**
      * The first two drop a message that is refused; the third tries again for a minute without a pause, and can't be stopped meanwhile.
@@ -38,14 +37,13 @@ public record PermitHook(WritesInProgress writes, MessageStore store, StoreHealt
 
     @Override
     public PutMessageResult executeBeforePutMessage(MessageExt message) {
-        if (mayAppend() && hasReplicasFor(message)) {
+        if (mayAppend()) {
             return null;
         }
         if (STACK.walk(frames -> frames.noneMatch(frame -> WAITING.contains(frame.getDeclaringClass())))) {
-            // With too few replicas the store rejects the message itself, and names that cause.
-            return mayAppend() ? null : new PutMessageResult(PutMessageStatus.SERVICE_NOT_AVAILABLE, null);
+            return new PutMessageResult(PutMessageStatus.SERVICE_NOT_AVAILABLE, null);
         }
-        while (!hasReplicasFor(message) || !mayAppend()) {
+        while (!mayAppend()) {
             if (!servicesRun.getAsBoolean()) {
                 throw new RoleLostError();
             }
@@ -56,14 +54,6 @@ public record PermitHook(WritesInProgress writes, MessageStore store, StoreHealt
 
     private boolean mayAppend() {
         return health.takesWrites() && writes.mayAppend();
-    }
-
-    /** The store's own check. Each election leaves a master alone in its SyncStateSet, just when its services start. */
-    private boolean hasReplicasFor(MessageExt message) {
-        int minimum = store.getMessageStoreConfig().getMinInSyncReplicas();
-        return minimum <= 1
-                || !message.isWaitStoreMsgOK()
-                || store.getHaService().inSyncReplicasNums(store.getMaxPhyOffset()) >= minimum;
     }
 
     /** Ends a service's round of work. An error, for the check of transactions takes an exception for a refusal. */

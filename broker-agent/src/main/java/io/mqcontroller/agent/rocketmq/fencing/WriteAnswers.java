@@ -1,10 +1,12 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import io.mqcontroller.agent.core.CommitRule;
+import io.netty.channel.ChannelHandlerContext;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
- * Makes the answers to writes for which there is no permit. Producers try again elsewhere or later after each of them.
+ * Makes the answers to writes that this broker cannot commit. Producers try again elsewhere or later after each of them.
  */
 public final class WriteAnswers {
     private WriteAnswers() {}
@@ -15,6 +17,32 @@ public final class WriteAnswers {
                 request,
                 ResponseCode.SERVICE_NOT_AVAILABLE,
                 "this broker is fenced: it is not master, or cannot confirm that it still is");
+    }
+
+    /** Begins with RocketMQ's own words, for which operators search. */
+    static RemotingCommand tooFewReplicas(RemotingCommand request, CommitRule rule) {
+        return answer(
+                request,
+                ResponseCode.SERVICE_NOT_AVAILABLE,
+                "in-sync replicas not enough: " + rule.recorded() + " of minInSyncReplicas=" + rule.minimum()
+                        + "; nothing was stored");
+    }
+
+    static RemotingCommand tooManyHeld(RemotingCommand request) {
+        return answer(
+                request,
+                ResponseCode.SERVICE_NOT_AVAILABLE,
+                "too many requests are waiting for this master to accept writes; nothing was stored");
+    }
+
+    /** Responds to a request whose processor has already returned. */
+    static void send(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {
+        if (!request.isOnewayRPC()) {
+            response.setOpaque(request.getOpaque());
+            response.markResponseType();
+            // From the pipeline's end, so that it passes the AnswerGate.
+            ctx.channel().writeAndFlush(response);
+        }
     }
 
     /** An error that promises nothing, in place of an answer that this broker may not give any more. */

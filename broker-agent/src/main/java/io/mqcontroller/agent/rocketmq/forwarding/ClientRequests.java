@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.Pair;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -38,6 +40,12 @@ public final class ClientRequests {
 
     private ClientRequests() {}
 
+    /** The requests that append to the commit log. A pop appends its checkpoint. */
+    public static IntStream writeCodes() {
+        return Stream.of(SEND_CODES, OTHER_WRITE_CODES, PopRequestProcessor.CODES)
+                .flatMapToInt(IntStream::of);
+    }
+
     /**
      * @param sends in the place of RocketMQ's processor
      * @param writes puts one before RocketMQ's
@@ -55,6 +63,11 @@ public final class ClientRequests {
             UnaryOperator<NettyRequestProcessor> reads,
             UnaryOperator<NettyRequestProcessor> startingPoints) {
         replace(server, SEND_CODES, stock -> sends, UnaryOperator.identity());
+        // A send-back blocks its thread until it is replicated. Behind it, RocketMQ would reject sends after 200 ms.
+        server.registerProcessor(
+                RequestCode.CONSUMER_SEND_MSG_BACK,
+                sends,
+                server.getProcessorPair(RequestCode.END_TRANSACTION).getObject2());
         replace(server, OTHER_WRITE_CODES, writes, UnaryOperator.identity());
         replace(server, OffsetRequestProcessor.CODES, offsets, UnaryOperator.identity());
         replace(server, PopRequestProcessor.CODES, pops, UnaryOperator.identity());

@@ -2,11 +2,12 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.fencing.WriteHolder;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -16,13 +17,13 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  * Forwards the requests of pop consumers, which include all gRPC consumers, from a former master to the current one. A slave would
  * deliver messages and confirm their acknowledgements without storing either, so that they are delivered again and again.
  *
- * @param processor RocketMQ's own, which also serves while there is no master to forward to
+ * @param processor RocketMQ's own, which also serves pops while there is no master to forward to
  * @param held holds requests during a switchover
  * @param following the master that this broker follows
  */
 public record PopRequestProcessor(
         NettyRequestProcessor processor,
-        BooleanSupplier acceptsWrites,
+        WritesInProgress writes,
         WriteHolder held,
         Supplier<Optional<FollowedMaster>> following,
         Forwarder forwarder)
@@ -40,8 +41,14 @@ public record PopRequestProcessor(
 
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
-        if (acceptsWrites.getAsBoolean()) {
-            return processor.processRequest(ctx, request);
+        // Counted as a write: a switchover would otherwise reject its append, which RocketMQ reports as success.
+        long ticket = writes.begin();
+        try {
+            if (ticket != WritePermit.REFUSED) {
+                return processor.processRequest(ctx, request);
+            }
+        } finally {
+            writes.end();
         }
         if (ProxyForwarder.isForwarded(request)) {
             // This broker may be elected but not master yet; the former master retries.
@@ -52,7 +59,9 @@ public record PopRequestProcessor(
         }
         Optional<FollowedMaster> master = following.get().filter(FollowedMaster::answers);
         if (master.isEmpty()) {
-            return processor.processRequest(ctx, request);
+            return request.getCode() == RequestCode.POP_MESSAGE
+                    ? processor.processRequest(ctx, request)
+                    : WriteAnswers.refused(request);
         }
         Runnable reject = () -> SendRelay.answer(ctx, request, WriteAnswers.refused(request));
         new ForwardedRequest(ctx, request, master.get().address(), reject).send(forwarder, ConsumerRelay.TIMEOUT_MS);

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.rocketmq.peers.JoinPace;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class QueueFollower implements Runnable {
     private final QueueScanner scanner;
     private final KnownStates known;
 
+    private final JoinPace pace = new JoinPace();
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicLong requested = new AtomicLong(1);
     /** States for which the log has not been replicated yet; null: none. A slave that always lags still reaches them. */
@@ -114,7 +116,7 @@ final class QueueFollower implements Runnable {
             failure = cause.toString();
             LOG.warn("agent: the queues could not be compared with those of {}: {}", master.address(), failure);
         }
-        return RETRY_MS;
+        return pace.retryMs(RETRY_MS);
     }
 
     /** Returns the time until the next round. */

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.peers.JoinPace;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import java.io.IOException;
@@ -53,6 +54,7 @@ class AgentHaClient extends WakeableHaClient {
     private Optional<SyncedConfirmations> synced = Optional.empty();
 
     private long connectedNanos;
+    private volatile JoinPace pace = new JoinPace();
 
     AgentHaClient(
             AutoSwitchHAService service,
@@ -89,6 +91,7 @@ class AgentHaClient extends WakeableHaClient {
     @Override
     public void init() throws IOException {
         super.init();
+        pace = new JoinPace();
         StoreInternals.afterEachRead(this, (read, bytes) -> {
             synced.ifPresent(confirmations -> confirmations.afterRead(bytes));
             if (store.isShutdown()) {
@@ -115,6 +118,11 @@ class AgentHaClient extends WakeableHaClient {
                 return pass(() -> writer.write(channel, copy));
             }
         });
+    }
+
+    @Override
+    protected void waitForRunning(long ms) {
+        super.waitForRunning(pace.retryMs(ms));
     }
 
     /** Lets a frame go to the master, now or later; false ends the connection. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
@@ -33,7 +34,6 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnection;
-import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.rocksdb.RocksDBException;
@@ -42,22 +42,24 @@ import org.rocksdb.RocksDBException;
  * Apache's replication service ({@code AutoSwitchHAService}), with the SyncStateSet that the agent gives it and no
  * other. Apache's own service takes a slave out of the set when its connection ends, before any controller has agreed
  * (5.5), or when the master is told to become a slave; a write that waits for that slave is then acknowledged, and lost
- * if the slave is elected. Here only {@link #setSyncStateSet} changes it.
+ * if the slave is elected. Here only {@link #commitBy} changes it.
  */
 public final class ConfirmedHaService extends AutoSwitchHAService {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private final Runnable progressed;
-    private volatile Set<Long> members = Set.of();
+    private volatile long brokerId;
+    private volatile CommitRule rule = new CommitRule(0, Set.of(), 0, 1);
     private final Function<String, MasterLog> replicaLogs;
     private final BooleanSupplier inSyncStateSet;
     private final TopicGuard topics;
     private final PendingConnections pending = new PendingConnections(this::serve);
     private volatile ReplicationAdmission admission = ReplicationAdmission.open();
     private volatile SlaveAuthentication authentication = admission.asSlave();
-    private final PendingWrites writes = new PendingWrites(
-            this::replicaOffsets,
-            () -> getDefaultMessageStore().getMessageStoreConfig().getSlaveTimeout());
+    private final PendingWrites writes =
+            new PendingWrites(this::commitRule, this::confirmedOffsets, () -> getDefaultMessageStore()
+                    .getMessageStoreConfig()
+                    .getSlaveTimeout());
     private final LogPreloader preloader = new LogPreloader(
             () -> getDefaultMessageStore().getCommitLog().getMappedFileQueue().getLastMappedFile());
     private EpochFile epochs;
@@ -186,18 +188,19 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return preparation.ackWatermark();
     }
 
-    /** How much of this master's log every member of the SyncStateSet has confirmed; 0 while one is disconnected. */
-    public long confirmedByAll(long masterId) {
-        long confirmed = getDefaultMessageStore().getMaxPhyOffset();
-        Set<Long> missing = getSyncStateSet();
-        missing.remove(masterId);
-        for (HAConnection connection : getConnectionList()) {
-            if (connection.getCurrentState() == HAConnectionState.TRANSFER
-                    && missing.remove(((AutoSwitchHAConnection) connection).getSlaveId())) {
-                confirmed = Math.min(confirmed, connection.getSlaveAckOffset());
-            }
-        }
-        return missing.isEmpty() ? confirmed : 0;
+    /** The effective rule. An operator can change the minimum at any time. */
+    public CommitRule commitRule() {
+        return rule.withMinimum(minimum());
+    }
+
+    private int minimum() {
+        return getDefaultMessageStore().getMessageStoreConfig().getMinInSyncReplicas();
+    }
+
+    /** How much of this master's log is committed under all-ack. */
+    public long committedOffset() {
+        long logEnd = getDefaultMessageStore().getMaxPhyOffset();
+        return commitRule().committedOffset(logEnd, confirmedOffsets());
     }
 
     /**
@@ -280,9 +283,23 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     @Override
-    public synchronized void setSyncStateSet(Set<Long> confirmed) {
-        members = Set.copyOf(confirmed);
-        super.setSyncStateSet(confirmed);
+    public void setLocalBrokerId(Long id) {
+        brokerId = id;
+        super.setLocalBrokerId(id);
+    }
+
+    @Override
+    public void setSyncStateSet(Set<Long> confirmed) {
+        commitBy(ruleFor(confirmed, confirmed.size()));
+    }
+
+    public CommitRule ruleFor(Set<Long> members, int recorded) {
+        return new CommitRule(brokerId, Set.copyOf(members), recorded, minimum());
+    }
+
+    public synchronized void commitBy(CommitRule next) {
+        rule = next;
+        super.setSyncStateSet(next.members());
         writes.wakeup();
     }
 
@@ -294,12 +311,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     /** Counts only the newest connection of each slave: a broken one may still stand beside it. */
-    private ReplicaOffsets replicaOffsets() {
+    private Map<Long, Long> confirmedOffsets() {
         Map<Long, Long> confirmed = new HashMap<>();
         for (HAConnection connection : connectionList) {
             confirmed.put(((AutoSwitchHAConnection) connection).getSlaveId(), connection.getSlaveAckOffset());
         }
-        return new ReplicaOffsets(members, confirmed);
+        return confirmed;
     }
 
     /**
@@ -312,11 +329,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         super.removeConnection(connection);
         if (!getDefaultMessageStore().isShutdown()) {
             restoreMembers();
+            progressed.run();
         }
     }
 
     private synchronized void restoreMembers() {
-        super.setSyncStateSet(members);
+        super.setSyncStateSet(rule.members());
     }
 
     /** The newest connection of each slave. */
@@ -351,17 +369,30 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
 
     @Override
     public Set<Long> getSyncStateSet() {
-        return new HashSet<>(members);
+        return new HashSet<>(rule.members());
     }
 
     @Override
     public Set<Long> getLocalSyncStateSet() {
-        return new HashSet<>(members);
+        return new HashSet<>(rule.members());
     }
 
+    /**
+     * Disables the store's own check of the minimum, whose rejections some of RocketMQ's processors report as success. The agent checks
+     * the minimum when it admits a write, and again when it acknowledges it.
+     */
     @Override
     public int inSyncReplicasNums(long masterPutWhere) {
-        return members.size();
+        return Math.max(rule.members().size(), minimum());
+    }
+
+    /** RocketMQ would log each confirmation of a slave that has caught up, for as long as that slave backs off. */
+    @Override
+    public void maybeExpandInSyncStateSet(Long slaveId, long confirmed) {
+        if (!rule.members().contains(slaveId)
+                && confirmed >= getDefaultMessageStore().getConfirmOffset()) {
+            progressed.run();
+        }
     }
 
     /**

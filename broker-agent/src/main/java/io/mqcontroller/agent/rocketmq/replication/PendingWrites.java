@@ -1,13 +1,16 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.core.CommitRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.CommitLog.GroupCommitRequest;
@@ -24,14 +27,16 @@ final class PendingWrites extends GroupTransferService {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    private final Supplier<ReplicaOffsets> offsets;
+    private final Supplier<CommitRule> rule;
+    private final Supplier<Map<Long, Long>> offsets;
     private final LongSupplier timeoutMs;
     private final Queue<GroupCommitRequest> waiting = new ArrayDeque<>();
     private final Semaphore wakeUps = new Semaphore(0);
 
-    /** @param offsets must not block */
-    PendingWrites(Supplier<ReplicaOffsets> offsets, LongSupplier timeoutMs) {
+    /** @param offsets what each connected slave has confirmed; must not block */
+    PendingWrites(Supplier<CommitRule> rule, Supplier<Map<Long, Long>> offsets, LongSupplier timeoutMs) {
         super(null, null);
+        this.rule = rule;
         this.offsets = offsets;
         this.timeoutMs = timeoutMs;
     }
@@ -41,7 +46,7 @@ final class PendingWrites extends GroupTransferService {
         PutMessageStatus outcome;
         synchronized (waiting) {
             // The confirmation may have come already. Behind another write, it is found when that write leaves.
-            outcome = waiting.isEmpty() ? outcomeOf(write, offsets.get()) : null;
+            outcome = waiting.isEmpty() ? outcomeOf(write, rule.get(), offsets.get()) : null;
             if (outcome == null) {
                 waiting.add(write);
                 return;
@@ -58,9 +63,10 @@ final class PendingWrites extends GroupTransferService {
                 return;
             }
             // Read under the lock, so that no write is judged by a SyncStateSet from before its append.
-            ReplicaOffsets now = offsets.get();
+            CommitRule now = rule.get();
+            Map<Long, Long> confirmed = offsets.get();
             while (!waiting.isEmpty()) {
-                PutMessageStatus outcome = outcomeOf(waiting.peek(), now);
+                PutMessageStatus outcome = outcomeOf(waiting.peek(), now, confirmed);
                 if (outcome == null) {
                     break;
                 }
@@ -72,8 +78,12 @@ final class PendingWrites extends GroupTransferService {
     }
 
     /** Null: the write must wait. */
-    private PutMessageStatus outcomeOf(GroupCommitRequest write, ReplicaOffsets now) {
-        if (now.cover(write.getNextOffset(), write.getAckNums())) {
+    private PutMessageStatus outcomeOf(GroupCommitRequest write, CommitRule now, Map<Long, Long> confirmed) {
+        long end = write.getNextOffset();
+        long committed = write.getAckNums() == MixAll.ALL_ACK_IN_SYNC_STATE_SET
+                ? now.committedOffset(end, confirmed)
+                : now.committedOffset(end, confirmed, write.getAckNums());
+        if (committed >= end) {
             return PutMessageStatus.PUT_OK;
         }
         return isStopped() || write.getDeadLine() - System.nanoTime() <= 0

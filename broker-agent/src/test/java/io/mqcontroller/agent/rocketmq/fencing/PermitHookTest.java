@@ -3,17 +3,16 @@ package io.mqcontroller.agent.rocketmq.fencing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
-import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.junit.jupiter.api.Tag;
@@ -43,18 +42,19 @@ class PermitHookTest extends StoreScenario {
     }
 
     @Test
-    void aServiceWaitsForEnoughInSyncReplicasWhileClientsAreRejected() throws Exception {
-        AtomicReference<MessageStoreConfig> config = new AtomicReference<>();
-        StoreReplica master = fencedMaster(() -> {
-            config.get().setMinInSyncReplicas(1);
-            return true;
-        });
-        config.set(master.store().getMessageStoreConfig());
-        config.get().setMinInSyncReplicas(2);
+    void belowTheMinimumAServiceWritesButAClientGetsNoAcknowledgement() throws Exception {
+        StoreReplica master = fencedMaster(() -> true);
+        master.store().getMessageStoreConfig().setMinInSyncReplicas(2);
+        master.store().getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        master.store().getMessageStoreConfig().setSlaveTimeout(1);
+        WritesInProgress writes = new WritesInProgress(permit);
+        master.store().getPutMessageHookList().add(new MinimumHook(writes, ((ConfirmedHaService)
+                master.store().getHaService())::commitRule));
         permit.grantWithoutEnd(1);
 
-        assertEquals(PutMessageStatus.IN_SYNC_REPLICAS_NOT_ENOUGH, master.write("rejected"));
         assertEquals(TimerMessageStore.PUT_OK, deliver(master.store()));
+        writes.begin();
+        assertEquals(PutMessageStatus.FLUSH_SLAVE_TIMEOUT, master.write("admitted just before the last slave left"));
     }
 
     /** @param servicesRun asked while a write waits */
@@ -63,8 +63,7 @@ class PermitHookTest extends StoreScenario {
         master.lead(1, Set.of(1L));
         master.store()
                 .getPutMessageHookList()
-                .add(new PermitHook(
-                        new WritesInProgress(permit), master.store(), StoreHealth.of(master.store()), servicesRun));
+                .add(new PermitHook(new WritesInProgress(permit), StoreHealth.of(master.store()), servicesRun));
         return master;
     }
 

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import io.mqcontroller.agent.spi.WritePermit;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +27,12 @@ class PopRequestProcessorTest {
     private final FakeMaster master = new FakeMaster(MASTER);
     private final SendRelay relay =
             new SendRelay(master, () -> Optional.of(MASTER), new SendRelay.Limits(LONG_MS, LONG_MS, 10));
-    private boolean acceptsWrites;
+    private final WritePermit permit = new WritePermit();
     private Optional<FollowedMaster> following = Optional.empty();
 
     @Test
     void aMasterServesItsOwnClientsAndForwardedOnes() throws Exception {
-        acceptsWrites = true;
+        permit.grantWithoutEnd(1);
         relay.open();
         assertSame(SERVED_HERE, process(ack));
         assertSame(SERVED_HERE, process(ProxyForwarder.copyOf(ack)));
@@ -64,14 +66,16 @@ class PopRequestProcessorTest {
     }
 
     @Test
-    void aSlaveWithoutAReachableMasterServesConsumersItself() throws Exception {
-        assertSame(SERVED_HERE, process(ack));
+    void aSlaveWithoutAReachableMasterDeliversButConfirmsNothing() throws Exception {
+        RemotingCommand pop = RemotingCommand.createRequestCommand(RequestCode.POP_MESSAGE, null);
+        assertSame(SERVED_HERE, process(pop));
         following = Optional.of(new FollowedMaster(MASTER, false));
-        assertSame(SERVED_HERE, process(ack));
+        assertSame(SERVED_HERE, process(pop));
+        assertEquals(ResponseCode.SERVICE_NOT_AVAILABLE, process(ack).getCode());
     }
 
     private RemotingCommand process(RemotingCommand request) throws Exception {
-        return new PopRequestProcessor(new Stock(), () -> acceptsWrites, relay::take, () -> following, master)
+        return new PopRequestProcessor(new Stock(), new WritesInProgress(permit), relay::take, () -> following, master)
                 .processRequest(clients.context(), request);
     }
 

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mqcontroller.agent.core.CommitRule;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ class PendingWritesTest {
     private volatile Set<Long> members = Set.of(1L, 2L, 3L);
     private volatile long timeoutMs = 3_600_000;
     private final PendingWrites writes =
-            new PendingWrites(() -> new ReplicaOffsets(members, confirmed), () -> timeoutMs);
+            new PendingWrites(() -> new CommitRule(1, members, members.size(), 2), () -> confirmed, () -> timeoutMs);
 
     @AfterEach
     void stop() {
@@ -69,6 +70,18 @@ class PendingWritesTest {
         members = Set.of(1L, 2L);
         writes.wakeup();
         assertEquals(PutMessageStatus.PUT_OK, write.get(WITHIN_S, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aWriteThatWaitsWhenTheLastSlaveLeavesIsNotAcknowledgedWithOneCopy() {
+        var write = write(100, ALL);
+        members = Set.of(1L);
+        writes.complete();
+        assertFalse(write.isDone());
+
+        members = Set.of(1L, 3L);
+        confirm(3, 100);
+        assertEquals(PutMessageStatus.PUT_OK, write.getNow(null));
     }
 
     @Test

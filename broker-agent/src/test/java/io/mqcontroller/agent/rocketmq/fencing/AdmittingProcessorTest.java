@@ -1,0 +1,162 @@
+package io.mqcontroller.agent.rocketmq.fencing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.WriteAdmission;
+import io.mqcontroller.agent.spi.WritePermit;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the writes that reach a new master which needs one slave. */
+@NullMarked
+class AdmittingProcessorTest {
+    private static final String TOO_FEW = "in-sync replicas not enough: 1 of minInSyncReplicas=2; nothing was stored";
+
+    private final WritePermit permit = new WritePermit();
+    private final WritesInProgress writes = new WritesInProgress(permit);
+    private final EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private CommitRule rule = new CommitRule(1, Set.of(1L), 1, 2);
+    private long nowMs;
+    private final HeldWrites held =
+            new HeldWrites(() -> writes.mayBegin() && rule.hasMinimum(), () -> nowMs, tasks::add);
+
+    @BeforeEach
+    void promote() {
+        held.onPromotion();
+    }
+
+    @Test
+    void sendsWaitForTheLeaseAndASlaveAndKeepTheirOrder() throws Exception {
+        send("first");
+        leadWith(1L);
+        send("second");
+        leadWith(1L, 2L);
+        send("third");
+        assertEquals(List.of(), responses());
+
+        runTasks();
+        send("fourth");
+        assertEquals(List.of("first", "second", "third", "fourth"), responses());
+    }
+
+    @Test
+    void theLimitCountsFromTheLossOfTheLastSlave() throws Exception {
+        leadWith(1L, 2L);
+        nowMs += 60_000;
+        leadWith(1L);
+        nowMs += WriteAdmission.HOLD_MS - 1;
+        leadWith(1L);
+        send("held");
+        assertEquals(List.of(), responses());
+
+        nowMs++;
+        runTasks();
+        send("not held");
+        assertEquals(List.of(TOO_FEW, TOO_FEW), responses());
+    }
+
+    @Test
+    void theQueueIsBoundedInBytes() throws Exception {
+        request(RequestCode.SEND_MESSAGE, "fits", HeldWrites.MAX_BYTES / 2);
+        request(RequestCode.SEND_MESSAGE, "does not fit", HeldWrites.MAX_BYTES / 2);
+        assertEquals(
+                ResponseCode.SERVICE_NOT_AVAILABLE,
+                client.<RemotingCommand>readOutbound().getCode());
+        leadWith(1L, 2L);
+        runTasks();
+
+        leadWith(1L);
+        request(RequestCode.SEND_MESSAGE, "fits again", HeldWrites.MAX_BYTES / 2);
+        assertEquals(List.of("fits"), responses());
+    }
+
+    @Test
+    void neitherABlockingRequestNorAFailureStopsTheSendsBehindIt() throws Exception {
+        request(RequestCode.ACK_MESSAGE, "ack", 0);
+        send("malformed");
+        send("send");
+        leadWith(1L, 2L);
+        runTasks();
+        assertEquals(List.of("java.lang.IllegalArgumentException", "send", "ack"), responses());
+    }
+
+    @Test
+    void aDemotionPassesTheWritesOnToBeForwarded() throws Exception {
+        send("forwarded");
+        held.onDemotion();
+        runTasks();
+        assertEquals(List.of("forwarded"), responses());
+    }
+
+    @Test
+    void aCommitNeedsOnlyThePermit() throws Exception {
+        request(RequestCode.END_TRANSACTION, "before the lease", 0);
+        leadWith(1L);
+        request(RequestCode.END_TRANSACTION, "after it", 0);
+        nowMs += WriteAdmission.HOLD_MS;
+        runTasks();
+        assertEquals(List.of("after it", "before the lease"), responses());
+    }
+
+    private void leadWith(Long... members) {
+        permit.grantWithoutEnd(1);
+        rule = new CommitRule(1, Set.of(members), members.length, 2);
+        held.onSyncStateSet(rule.hasMinimum());
+    }
+
+    private void send(String name) throws Exception {
+        request(RequestCode.SEND_MESSAGE_V2, name, 0);
+    }
+
+    private void request(int code, String name, long bytes) throws Exception {
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        request.setRemark(name);
+        request.setBody(new byte[Math.toIntExact(bytes)]);
+        RemotingCommand response = new AdmittingProcessor(new Echo(), tasks::add, held, writes, () -> rule)
+                .processRequest(client.pipeline().firstContext(), request);
+        if (response != null) {
+            client.writeOutbound(response);
+        }
+    }
+
+    private void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    private List<String> responses() {
+        return client.outboundMessages().stream()
+                .map(response -> ((RemotingCommand) response).getRemark())
+                .toList();
+    }
+
+    private static final class Echo implements NettyRequestProcessor {
+        @Override
+        public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+            if (request.getRemark().equals("malformed")) {
+                throw new IllegalArgumentException();
+            }
+            return RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, request.getRemark());
+        }
+
+        @Override
+        public boolean rejectRequest() {
+            return false;
+        }
+    }
+}

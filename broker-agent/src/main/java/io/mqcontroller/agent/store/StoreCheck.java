@@ -5,6 +5,7 @@ import io.mqcontroller.proto.config.StoreFiles;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class StoreCheck {
             "transactionMetrics");
 
     private static final int PAGE_BYTES = 4096;
+    private static final int TIMER_LOG_END_AT = Long.BYTES;
 
     private final StoreFiles store;
     private final List<Finding> findings = new ArrayList<>();
@@ -61,8 +63,7 @@ public final class StoreCheck {
         NEEDED_TABLES.forEach(name -> check.table(name, true));
         OTHER_TABLES.forEach(name -> check.table(name, false));
         check.checkpoint(store.root().resolve("checkpoint"), "the commit log is read again from its beginning");
-        check.checkpoint(
-                store.config().resolve("timercheck"), "timed messages that the log still holds may be delivered again");
+        check.timerCheckpoint();
         return List.copyOf(check.findings);
     }
 
@@ -189,6 +190,21 @@ public final class StoreCheck {
                         throw unreadable(file, e);
                     }
                 });
+    }
+
+    /** Without its timer log, RocketMQ would continue at the checkpoint, and never schedule the earlier messages. */
+    private void timerCheckpoint() {
+        Path file = store.config().resolve("timercheck");
+        String consequence = "timed messages that the log still holds may be delivered again";
+        checkpoint(file, consequence);
+        if (Files.isRegularFile(file)
+                && filesIn(store.root().resolve("timerlog")).isEmpty()) {
+            byte[] content = read(file);
+            if (SmallFile.CHECKPOINT.isWhole(content)
+                    && ByteBuffer.wrap(content).getLong(TIMER_LOG_END_AT) > 0) {
+                add(file, Remedy.BEGIN_ANEW, "belongs to a timer log that is missing, and is reset: " + consequence);
+            }
+        }
     }
 
     private void checkpoint(Path file, String consequence) {

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.store.Finding.Remedy;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -57,6 +58,25 @@ class StoreCheckTest {
         elsewhere.setProperty("storePathRootDir", root.resolve("new").toString());
         assertEquals(List.of(), StoreCheck.findings(StoreFiles.of(elsewhere)));
         assertFalse(StoreRepair.isInUse(store));
+    }
+
+    @Test
+    void aTimerCheckpointWithoutItsTimerLogIsReset() throws IOException {
+        Path checkpoint = root.resolve("config/timercheck");
+        Files.write(
+                checkpoint,
+                ByteBuffer.allocate(4096)
+                        .putLong(1)
+                        .putLong(2_600)
+                        .putLong(50)
+                        .putLong(50)
+                        .array());
+        file("timerlog/00000000000000000000", 4096);
+        assertEquals(List.of(), StoreCheck.findings(store));
+
+        Files.delete(root.resolve("timerlog/00000000000000000000"));
+        StoreRepair.repair(StoreCheck.findings(store));
+        assertFalse(Files.exists(checkpoint));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.api;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.Explanation;
+import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.Survival;

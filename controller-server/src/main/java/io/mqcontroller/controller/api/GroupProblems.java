@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.mqcontroller.controller.reports;
 
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package io.mqcontroller.controller.reports;
 
-import io.mqcontroller.controller.api.GroupProblem;
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.ReplicaProblem;
@@ -18,6 +16,8 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Replica;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.mqcontroller.controller.reports;
 
-import io.mqcontroller.controller.api.GroupProblem.Reason;
-import io.mqcontroller.controller.api.GroupProblem.Severity;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.GroupProblem.Severity;
 import java.util.List;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblem;
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.MessageLoss;
 import java.util.LinkedHashMap;
 import java.util.List;

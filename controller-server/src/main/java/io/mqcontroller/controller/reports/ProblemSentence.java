@@ -1,12 +1,12 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblem;
-import io.mqcontroller.controller.api.GroupProblem.Effect;
-import io.mqcontroller.controller.api.GroupProblem.Severity;
 import io.mqcontroller.controller.reports.ProblemReport.Summary;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Effect;
+import io.mqcontroller.controller.state.GroupProblem.Severity;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.proto.config.Plural;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.mqcontroller.controller.reports;
 
-import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.reports.ExplainedProblem.Kind;
 import io.mqcontroller.controller.reports.ExplainedProblem.Mentioned;
@@ -8,6 +7,7 @@ import io.mqcontroller.controller.reports.ExplainedProblem.Step;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
+import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.ReplicaReport;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.reports.BrokersReport;
@@ -10,6 +9,7 @@ import io.mqcontroller.controller.reports.ProblemReport.Noted;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.proto.controller.BrokerLife;
 import io.mqcontroller.proto.controller.BrokersReply;
 import io.mqcontroller.proto.controller.GroupBrokers;

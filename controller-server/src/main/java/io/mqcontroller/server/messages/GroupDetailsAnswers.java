@@ -1,7 +1,6 @@
 package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.LossAccounting;
 import io.mqcontroller.controller.reports.ProblemReporter;
@@ -10,6 +9,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.GroupDetails;

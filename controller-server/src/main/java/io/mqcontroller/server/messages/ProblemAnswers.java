@@ -1,11 +1,11 @@
 package io.mqcontroller.server.messages;
 
-import io.mqcontroller.controller.api.GroupProblem.Reason;
-import io.mqcontroller.controller.api.GroupProblem.Severity;
 import io.mqcontroller.controller.reports.ExplainedProblem;
 import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.GroupProblem.Severity;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;

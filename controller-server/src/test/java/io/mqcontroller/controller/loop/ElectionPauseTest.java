@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.Refusal;
 import java.util.List;
 import java.util.Optional;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.reports.ExplainedProblem;
 import io.mqcontroller.controller.reports.ExplainedProblem.Step;
 import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.reports.ProblemReporter;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

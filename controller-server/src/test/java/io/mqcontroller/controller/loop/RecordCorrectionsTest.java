@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.GroupDetails;
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.SyncStateSet;
 import java.util.List;
 import java.util.Optional;

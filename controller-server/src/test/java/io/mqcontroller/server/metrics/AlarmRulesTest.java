@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblem;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.api.LogView;
@@ -17,6 +16,7 @@ import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
 import io.mqcontroller.raft.core.Configuration;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.api.GroupProblem;
-import io.mqcontroller.controller.api.GroupProblem.Reason;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MessageLoss.State;
 import io.mqcontroller.controller.state.MetadataRecord;

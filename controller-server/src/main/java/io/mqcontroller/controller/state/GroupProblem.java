@@ -1,9 +1,5 @@
-package io.mqcontroller.controller.api;
+package io.mqcontroller.controller.state;
 
-import io.mqcontroller.controller.state.BrokerGroup;
-import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.ElectionPause;
-import io.mqcontroller.controller.state.LivenessView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -255,6 +255,14 @@ groups:
           summary: The master of {{ $labels.cluster }}/{{ $labels.broker_name }} does not report that it accepts writes
           description: Run mqctl group describe {{ $labels.broker_name }} to see the role that each replica reports.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/MasterNotConfirmed.md'
+      - alert: TooFewInSyncReplicas
+        expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason="TOO_FEW_IN_SYNC"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: The master of {{ $labels.cluster }}/{{ $labels.broker_name }} rejects sends, because too few replicas are in sync
+          description: Run mqctl group describe {{ $labels.broker_name }} to see which slaves are down or out of sync.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/TooFewInSyncReplicas.md'
       - alert: BrokerIdentityConflict
         expr: max by (cluster, broker_name, broker_id) (mqcontroller_replica_problem{reason="IDENTITY_CONFLICT"}) > 0
         for: 1m

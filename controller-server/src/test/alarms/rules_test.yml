@@ -703,6 +703,28 @@ tests:
       - eval_time: 2m
         alertname: MasterNotConfirmed
         exp_alerts: []
+  - name: TooFewInSyncReplicas fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="TOO_FEW_IN_SYNC"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TooFewInSyncReplicas
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "The master of C/broker-a rejects sends, because too few replicas are in sync"
+              description: "Run mqctl group describe broker-a to see which slaves are down or out of sync."
+              runbook_url: "docs/runbooks/TooFewInSyncReplicas.md"
+  - name: TooFewInSyncReplicas ignores a short episode, and the eviction of one slave
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="TOO_FEW_IN_SYNC"}', values: '1 stale'}
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="TOO_FEW_AFTER_FAILOVER"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TooFewInSyncReplicas
+        exp_alerts: []
   - name: BrokerIdentityConflict fires
     interval: 1m
     input_series:

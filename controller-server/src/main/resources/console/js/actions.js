@@ -3,7 +3,7 @@ import { ask } from './dialog.js';
 import { element } from './dom.js';
 import { count, duration, set } from './format.js';
 import { text } from './language.js';
-import { hostOf, mayElect } from './model.js';
+import { hostOf, mayElect, successors } from './model.js';
 
 const NAMED_GROUPS = 5;
 
@@ -14,8 +14,7 @@ function names(groups) {
 
 /** Whether some other machine has a replica that could take over now, as far as this page knows. */
 function hasHeir(group, machine) {
-  return group.replicas.some((replica) => hostOf(replica) !== machine && replica.alive && !replica.drained
-    && group.syncStateSet.includes(replica.id));
+  return successors(group).some((replica) => hostOf(replica) !== machine);
 }
 
 /** What one may do when signed in. Each is asked back about, with what may come of it; the controller checks it again. */
@@ -74,7 +73,8 @@ export class Actions {
   #roleButton(group, replica, more, who, button) {
     const hindered = Boolean(replica.notElectable);
     if (!mayElect(group)) {
-      return replica.id === group.master ? null : button('switch-over', text('actions.switch-over'), hindered, {
+      const isSuccessor = successors(group).some(({ id }) => id === replica.id);
+      return replica.id === group.master ? null : button('switch-over', text('actions.switch-over'), !isSuccessor, {
         title: text('actions.switch-over-who', { who }),
         texts: [text('actions.switch-over-what')],
       });

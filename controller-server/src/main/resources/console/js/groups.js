@@ -8,7 +8,7 @@ const SPARE_ROWS = 6;
 const FILTERS = [
   { id: '', label: 'groups.all', shows: () => true },
   { id: 'no-master', label: 'groups.without-master', tone: 'bad', shows: (group) => ['none', 'dead', 'fresh'].includes(group.state) },
-  { id: 'unwell', label: 'groups.unwell', tone: 'warn', shows: (group) => ['lost', 'damaged', 'risk', 'paused', 'single', 'behind'].includes(group.state) },
+  { id: 'unwell', label: 'groups.unwell', tone: 'warn', shows: (group) => !mayElect(group) && !['ok', 'unknown'].includes(group.state) },
 ];
 
 function chip(replica, group) {

@@ -5,6 +5,7 @@ const MAX_SAMPLES = 900;
 export const STATES = {
   none: { label: 'state.none', tone: 'bad' },
   dead: { label: 'state.dead', tone: 'bad' },
+  rejects: { label: 'state.rejects', tone: 'bad' },
   lost: { label: 'state.lost', tone: 'bad' },
   fresh: { label: 'state.fresh', tone: 'soft' },
   damaged: { label: 'state.damaged', tone: 'warn' },
@@ -12,14 +13,16 @@ export const STATES = {
   paused: { label: 'state.paused', tone: 'warn' },
   single: { label: 'state.single', tone: 'warn' },
   behind: { label: 'state.behind', tone: 'warn' },
+  degraded: { label: 'state.degraded', tone: 'warn' },
   unknown: { label: 'state.unknown', tone: 'soft' },
   ok: { label: 'state.ok', tone: 'ok' },
 };
 
 const SEVERITIES = Object.keys(STATES);
 
-/** States of which only the controller knows. */
-const BY_PROBLEM = { LOG_DAMAGED: 'damaged', ELECTIONS_PAUSED: 'paused', ONE_REPLICA: 'single' };
+/** The state for the leader's worst problem of a group: by its code, or else by its effect. */
+const BY_CODE = { ONE_REPLICA: 'single', REPLICA_DEAD: 'behind', REPLICA_NOT_IN_SYNC: 'behind' };
+const BY_EFFECT = { NO_WRITES: 'rejects', LOST_MESSAGES: 'lost', DAMAGED_LOG: 'damaged', NO_SUCCESSOR: 'risk', NO_FAILOVER: 'paused' };
 
 /** The machine that a replica is on: the host part of its address. */
 export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));
@@ -30,17 +33,27 @@ export const lacksMaster = (group) => group.state === 'none' || group.state === 
 /** Nobody takes its writes, now or yet. */
 export const mayElect = (group) => lacksMaster(group) || group.state === 'fresh';
 
+export const acceptsWrites = (group) => !mayElect(group) && group.state !== 'rejects';
+
+/** The members of the SyncStateSet that are not known to be down. The leader flags those that cannot take over. */
+export const liveMembers = (group) => group.replicas.filter((replica) => replica.alive !== false && group.syncStateSet.includes(replica.id));
+
+/** The slaves to which the leader would switch over. */
+export function successors(group) {
+  const members = liveMembers(group);
+  const handsOver = members.some((replica) => replica.id === group.master && replica.agent);
+  return members.filter((replica) => handsOver && replica.id !== group.master && !replica.noSwitchover);
+}
+
 export const keyOf = (group) => `${group.name}\n${group.cluster}`;
 
 function stateOf(group) {
   if (group.master === null) return group.everElected ? 'none' : 'fresh';
   const replicas = new Map(group.replicas.map((replica) => [replica.id, replica]));
   if (replicas.get(group.master)?.alive === false) return 'dead';
-  if (group.lost) return 'lost';
-  if (group.problem?.code in BY_PROBLEM) return BY_PROBLEM[group.problem.code];
-  if (group.syncStateSet.length < 2 && group.replicas.length > 1) return 'risk';
-  const isBehind = (replica) => replica.alive === false || !group.syncStateSet.includes(replica.id) || replica.lagMs || replica.lagBytes;
-  if (group.replicas.some(isBehind)) return 'behind';
+  if (group.lost && group.problem?.effect !== 'NO_WRITES') return 'lost';
+  if (group.problem) return BY_CODE[group.problem.code] ?? BY_EFFECT[group.problem.effect] ?? 'degraded';
+  if (group.replicas.some((replica) => replica.alive === false || replica.lagMs || replica.lagBytes)) return 'behind';
   return group.replicas.some((replica) => replica.alive === null) ? 'unknown' : 'ok';
 }
 

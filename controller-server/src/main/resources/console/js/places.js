@@ -1,21 +1,19 @@
-import { hostOf } from './model.js';
+import { acceptsWrites, hostOf, liveMembers } from './model.js';
 
-/** The replicas that could be master if the others died: alive, as far as that is known, and in the SyncStateSet. */
-function able(group) {
-  return group.replicas.filter((replica) => replica.alive !== false && group.syncStateSet.includes(replica.id));
+/** Whether the group would accept writes with only these members, by the leader's assessment of each. */
+function continuesWith(group, left) {
+  const master = left.find((replica) => replica.id === group.master);
+  return (master ? [master] : left).some((replica) => !replica.noFailover && left.length >= (replica.minInSyncReplicas ?? 1));
 }
 
-/** Whether it has a living master: one that has none loses nothing more. */
-const takesWrites = (group) => able(group).some((replica) => replica.id === group.master);
-
-/** Counts for each place the groups that would have no master without it. */
+/** Counts for each place the groups that would accept no writes without it. */
 function countDependents(groups, placeOf, places) {
   for (const group of groups.values()) {
-    if (!takesWrites(group)) continue;
-    const needed = new Set(able(group).map(placeOf));
-    if (needed.size === 1) {
-      const place = places.get([...needed][0]);
-      if (place) place.dependents++;
+    if (!acceptsWrites(group)) continue;
+    const members = liveMembers(group);
+    for (const name of new Set(members.map(placeOf))) {
+      const place = places.get(name);
+      if (place && !continuesWith(group, members.filter((replica) => placeOf(replica) !== name))) place.dependents++;
     }
   }
 }
@@ -51,7 +49,7 @@ export function zonesOf(groups, machines) {
 }
 
 /**
- * What would follow if all replicas died for which `isLost` holds: the groups without a master, those that would go on with nobody to
+ * What would follow if all replicas died for which `isLost` holds: the groups without writes, those that would go on with nobody to
  * take over next, and how many masters would move.
  */
 export function ifLost(groups, isLost) {
@@ -59,14 +57,14 @@ export function ifLost(groups, isLost) {
   const alone = [];
   let moved = 0;
   for (const group of groups.values()) {
-    if (!takesWrites(group) || !group.replicas.some(isLost)) continue;
-    const before = able(group);
+    if (!acceptsWrites(group) || !group.replicas.some(isLost)) continue;
+    const before = liveMembers(group);
     const left = before.filter((replica) => !isLost(replica));
-    if (left.length === 0) {
+    if (!continuesWith(group, left)) {
       stopped.push(group);
     } else {
       moved += left.some((replica) => replica.id === group.master) ? 0 : 1;
-      if (left.length === 1 && before.length > 1) alone.push(group);
+      if (left.length < before.length && left.every((next) => !continuesWith(group, left.filter((replica) => replica !== next)))) alone.push(group);
     }
   }
   return { stopped, alone, moved };

@@ -57,6 +57,7 @@ class BalanceCommandTest {
                 .setZone(zone)
                 .setAddress(address)
                 .setAgent(true)
+                .setConnectedToMaster(true)
                 .setAlive(true);
     }
 

@@ -28,6 +28,7 @@ class DrainCommandTest {
         return ReplicaDetails.newBuilder()
                 .setBrokerId(id)
                 .setAddress("10.0.0." + id + ":10911")
+                .setConnectedToMaster(true)
                 .setAlive(true)
                 .setAgent(agent)
                 .build();

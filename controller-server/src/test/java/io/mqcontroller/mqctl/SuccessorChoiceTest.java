@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the commands that choose the new master themselves. */
+/** Tests how commands choose the new master if the leader is too old to send an assessment. */
 class SuccessorChoiceTest {
     private final GroupDetails.Builder group = GroupFixtures.healthy(3);
     private final List<ClientFrame> changes = new CopyOnWriteArrayList<>();
@@ -101,6 +101,8 @@ class SuccessorChoiceTest {
                         .setMayLose(true)
                         .build(),
                 changes.get(0).getElectMaster());
+        group.getReplicasBuilder(2).setMaxOffset(0).setLastEpoch(9);
+        ctl.expect(0, "group elect broker-a --unclean --dry-run", "replica 2 would become master");
         group.getReplicasBuilderList().forEach(replica -> replica.setAlive(false));
         ctl.expect(4, "group elect broker-a --unclean --yes", "no live replica");
     }

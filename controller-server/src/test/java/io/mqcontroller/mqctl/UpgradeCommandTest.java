@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.proto.controller.StatusCode;
@@ -116,6 +117,18 @@ class UpgradeCommandTest {
         assertEquals(4, check(store));
 
         assertSays("config/topics.json");
+    }
+
+    @Test
+    void inSyncReplicasIsNoSubstituteForAllAck() throws IOException {
+        Path store = log.writeTo(folder.resolve("store"));
+        Files.writeString(ready, Files.readString(ready) + "\ninSyncReplicas=2\nallAckInSyncStateSet=false\n");
+        check(conf("a.conf", store));
+        assertSays("inSyncReplicas=2 without all-ack is unsafe");
+
+        Files.writeString(ready, Files.readString(ready).replace("SyncStateSet=false", "SyncStateSet=true"));
+        check(conf("a.conf", store));
+        assertFalse(ctl.output().contains("unsafe"), ctl.output());
     }
 
     @Test

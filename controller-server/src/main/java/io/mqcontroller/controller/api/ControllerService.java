@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.api;
 
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
@@ -226,7 +227,7 @@ public interface ControllerService {
      */
     record SwitchOver(GroupRef group, BrokerId to, long limitMs, long maxLagBytes, boolean mayLose) {
         public static final long DEFAULT_LIMIT_MS = 3_000;
-        public static final long DEFAULT_MAX_LAG_BYTES = 16L << 20;
+        public static final long DEFAULT_MAX_LAG_BYTES = GroupAssessment.Options.DEFAULT.maxLagBytes();
 
         /** A switch-over to this replica with the default limits, without a loss. */
         public static SwitchOver byDefault(GroupKey group, BrokerId to) {
@@ -287,8 +288,15 @@ public interface ControllerService {
      * @param cluster and {@code brokerName}: empty for any
      * @param after only groups behind this group, in order
      * @param limit of groups in the answer; 0: the highest possible
+     * @param options for which changes of the master are assessed
      */
-    record GroupQuery(String cluster, String brokerName, Optional<GroupKey> after, int limit) {
+    record GroupQuery(
+            String cluster, String brokerName, Optional<GroupKey> after, int limit, GroupAssessment.Options options) {
+        /** A query with the default options. */
+        public GroupQuery(String cluster, String brokerName, Optional<GroupKey> after, int limit) {
+            this(cluster, brokerName, after, limit, GroupAssessment.Options.DEFAULT);
+        }
+
         public GroupQuery {
             Objects.requireNonNull(cluster, "cluster");
             Objects.requireNonNull(brokerName, "brokerName");

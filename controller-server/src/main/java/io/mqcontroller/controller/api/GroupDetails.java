@@ -29,7 +29,8 @@ public record GroupDetails(
         Optional<GroupProblem> problem,
         Optional<ElectionPause> pause,
         List<Survival> survives,
-        Flapping flapping) {
+        Flapping flapping,
+        Optional<GroupVerdicts> verdicts) {
     /** Details without verdicts, of a group that does not flap. */
     public GroupDetails(
             BrokerGroup group,
@@ -38,7 +39,17 @@ public record GroupDetails(
             Explanation trouble,
             List<OfReplica> replicas,
             Optional<GroupProblem> problem) {
-        this(group, leaseLeftMs, leaseGivenBack, trouble, replicas, problem, group.pause(), List.of(), Flapping.NONE);
+        this(
+                group,
+                leaseLeftMs,
+                leaseGivenBack,
+                trouble,
+                replicas,
+                problem,
+                group.pause(),
+                List.of(),
+                Flapping.NONE,
+                Optional.empty());
     }
 
     public GroupDetails {

@@ -44,7 +44,7 @@ public record GroupsOverview(
      * @param lagBytes that the replica lacks, or -1 if not known
      * @param zone rack, room or data centre of its machine, as its agent says; else empty
      */
-    public record Life(boolean alive, long lagMs, long lagBytes, String zone) {
+    public record Life(boolean alive, long lagMs, long lagBytes, String zone, Takeover takeover) {
         /** Of a replica that is alive, has everything, and tells no zone. */
         public static final Life WELL = new Life(true, 0, 0, "");
 
@@ -54,13 +54,18 @@ public record GroupsOverview(
         /** Smaller lags are normal between two heartbeats, and shown as none. */
         private static final long LEAST_LAG_BYTES = 1 << 20;
 
+        /** A replica whose takeover nothing restricts. */
+        public Life(boolean alive, long lagMs, long lagBytes, String zone) {
+            this(alive, lagMs, lagBytes, zone, Takeover.UNRESTRICTED);
+        }
+
         public Life {
             Objects.requireNonNull(zone, "zone");
         }
 
         /** The same with rounded lags, so that it changes only when it means something else, and not every second. */
         public Life rounded() {
-            return new Life(alive, rounded(lagMs, LEAST_LAG_MS), rounded(lagBytes, LEAST_LAG_BYTES), zone);
+            return new Life(alive, rounded(lagMs, LEAST_LAG_MS), rounded(lagBytes, LEAST_LAG_BYTES), zone, takeover);
         }
 
         /** Rounds down to {@code least} times a power of two; smaller values to 0. Unknown values stay -1. */
@@ -70,6 +75,11 @@ public record GroupsOverview(
             }
             return least * Long.highestOneBit(value / least);
         }
+    }
+
+    /** Holds the leader's assessment of a replica. The flags are set only for a live slave in the SyncStateSet. */
+    public record Takeover(boolean noFailover, boolean noSwitchover, int minInSyncReplicas) {
+        public static final Takeover UNRESTRICTED = new Takeover(false, false, 1);
     }
 
     /** Liveness of the group's replicas; empty if this member does not lead. */

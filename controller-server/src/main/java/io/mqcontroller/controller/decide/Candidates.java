@@ -3,6 +3,7 @@ package io.mqcontroller.controller.decide;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.Promotion;
@@ -108,6 +109,38 @@ public final class Candidates {
         Candidacy log = live.of(id).candidacy();
         return members.stream()
                 .anyMatch(member -> log.lacksBacklogOf(live.of(member).candidacy()));
+    }
+
+    /**
+     * The stopped replicas whose return could avoid the loss of an unclean election: members, and other replicas whose last known
+     * log is as new and as long as that of every member.
+     */
+    public List<BrokerId> stoppedWithEverything() {
+        return group.replicas().keySet().stream()
+                .filter(id -> !live.isAlive(id) && live.of(id).fitness() != Fitness.LEARNER)
+                .filter(id -> members.contains(id) ? !hasLost(id) : matchesAllMembers(id))
+                .toList();
+    }
+
+    private boolean matchesAllMembers(BrokerId id) {
+        ReplicaReport report = live.of(id);
+        long end = report.maxOffset() < 0 ? knownEnd(id) : report.maxOffset();
+        return end > 0
+                && members.stream()
+                        .allMatch(member -> end >= knownEnd(member)
+                                && (report.epoch() < 0
+                                        || report.epoch() >= live.of(member).epoch()));
+    }
+
+    /** Whether the replica may have lost a tail that a member which is not back is known to have had. */
+    boolean isShorterThanAnAbsentMember(BrokerId id) {
+        return standing(id) == Standing.TAIL_IN_DOUBT
+                && awaited().stream()
+                        .anyMatch(member -> knownEnd(member) > live.of(id).maxOffset());
+    }
+
+    private long knownEnd(BrokerId id) {
+        return LossAccounting.knownEnd(group.replicas().get(id), live.of(id));
     }
 
     Standing standing(BrokerId id) {

@@ -18,7 +18,26 @@ import java.util.function.Predicate;
 public final class InSyncFirstPolicy implements ElectionPolicy {
     @Override
     public Optional<Choice> choose(BrokerGroup group, LivenessView live, Ballot ballot) {
-        return pick(group, live, ballot, mayWin(group, live, ballot)).map(winner -> new Choice(winner, false));
+        Predicate<BrokerId> mayWin = mayWin(group, live, ballot);
+        return pick(group, live, ballot, mayWin)
+                .map(best -> new Choice(unlessOverdue(best, group, live, ballot, mayWin), false));
+    }
+
+    /**
+     * A slave that failed together with its master still counts as alive when the master's deadline comes. Its election would shrink
+     * the SyncStateSet to a dead replica, and after an unmodified winner no other member could be elected.
+     */
+    private static BrokerId unlessOverdue(
+            BrokerId best, BrokerGroup group, LivenessView live, Ballot ballot, Predicate<BrokerId> mayWin) {
+        if (!live.of(best).overdue() || group.isMaster(best) || !group.everElected()) {
+            return best;
+        }
+        Predicate<BrokerId> heard =
+                id -> live.of(id).silentMs() >= 0 && !live.of(id).overdue();
+        // A master that is being replaced does not stay for this reason: no event would bring up its replacement again.
+        Predicate<BrokerId> replaced = id -> ballot.keepsMaster() && group.isMaster(id);
+        return pick(group, live, ballot, mayWin.and(heard).and(replaced.negate()))
+                .orElse(best);
     }
 
     private static Predicate<BrokerId> mayWin(BrokerGroup group, LivenessView live, Ballot ballot) {
@@ -58,7 +77,7 @@ public final class InSyncFirstPolicy implements ElectionPolicy {
     }
 
     /** The preferred replicas, or all if none is preferred. */
-    private static List<BrokerId> preferring(List<BrokerId> all, Predicate<BrokerId> isPreferred) {
+    static List<BrokerId> preferring(List<BrokerId> all, Predicate<BrokerId> isPreferred) {
         List<BrokerId> preferred = all.stream().filter(isPreferred).toList();
         return preferred.isEmpty() ? all : preferred;
     }

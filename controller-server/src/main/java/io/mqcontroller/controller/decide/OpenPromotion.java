@@ -9,6 +9,7 @@ import io.mqcontroller.controller.state.Promotion;
 import io.mqcontroller.controller.state.Replica;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Decides which replicas stay electable after an election.
@@ -40,6 +41,17 @@ public final class OpenPromotion {
         return former.isEmpty() && !groupIsEmpty
                 ? Optional.empty()
                 : Optional.of(new Promotion(former, switchedFrom(before, change), groupIsEmpty));
+    }
+
+    /**
+     * Names the restarted master of a paused group that cannot be elected yet. It must not stay the recorded master meanwhile,
+     * because an unmodified broker would resume the role under its old epoch.
+     */
+    public static Promotion awaitingReturn(BrokerGroup before) {
+        return new Promotion(
+                new TreeSet<>(),
+                before.promotion().flatMap(Promotion::switchedFrom).or(before::master),
+                before.promotion().filter(Promotion::groupIsEmpty).isPresent());
     }
 
     /** A new leader may elect a replica that it has not heard yet. */

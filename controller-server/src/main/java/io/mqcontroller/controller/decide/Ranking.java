@@ -5,6 +5,7 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Ranks candidates for master: by higher epoch, longer log, better (lower) priority, lower id. There is never a tie. */
@@ -21,5 +22,11 @@ public final class Ranking {
     public static Optional<BrokerId> best(Collection<BrokerId> candidates, LivenessView live) {
         Comparator<BrokerId> order = Comparator.comparing(live::of, BY_LOG.thenComparing(BY_PRIORITY.reversed()));
         return candidates.stream().max(order.thenComparing(Comparator.reverseOrder()));
+    }
+
+    static List<BrokerId> withBestLog(List<BrokerId> candidates, LivenessView live) {
+        return candidates.stream()
+                .filter(id -> candidates.stream().allMatch(other -> BY_LOG.compare(live.of(id), live.of(other)) >= 0))
+                .toList();
     }
 }

@@ -45,7 +45,7 @@ public final class SurvivalRules {
     private List<Obstacle> obstacles(Failure failure) {
         Replica master = group.masterReplica().orElseThrow();
         List<Replica> slaves = group.syncStateSet().members().stream()
-                .filter(id -> !group.isMaster(id) && live.isAlive(id))
+                .filter(id -> !group.isMaster(id) && live.isAlive(id) && new Candidates(group, live).isClean(id))
                 .map(group.replicas()::get)
                 .toList();
         boolean losesStore = failure == Failure.LOST_DISK || failure == Failure.LOST_MACHINE;
@@ -54,7 +54,7 @@ public final class SurvivalRules {
         if (ofMaster.isEmpty()) {
             found.add(Obstacle.NOT_REPORTED);
         } else if (!ofMaster.get().allAck() && (losesStore || group.replicas().size() > 1)) {
-            found.add(ofMaster.get().inSyncReplicas() > 1 ? Obstacle.PARTIAL_ACK : Obstacle.ASYNC_REPLICATION);
+            found.add(ackObstacle(ofMaster.get().inSyncReplicas()));
         }
         boolean hasOutsider = group.replicas().keySet().stream()
                 .anyMatch(
@@ -71,6 +71,14 @@ public final class SurvivalRules {
             found.add(Obstacle.SAME_HOST);
         }
         return List.copyOf(found);
+    }
+
+    /** Without all-ack any connected replica counts as a copy, even a learner, and another one may be elected. */
+    private Obstacle ackObstacle(int inSyncReplicas) {
+        if (inSyncReplicas <= 1) {
+            return Obstacle.ASYNC_REPLICATION;
+        }
+        return inSyncReplicas < group.replicas().size() ? Obstacle.PARTIAL_ACK : Obstacle.ACK_BY_COUNT;
     }
 
     private Optional<Obstacle> flushObstacle(BrokerId id) {

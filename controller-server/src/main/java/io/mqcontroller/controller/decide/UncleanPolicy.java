@@ -1,7 +1,9 @@
 package io.mqcontroller.controller.decide;
 
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.LivenessView;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,5 +32,26 @@ public final class UncleanPolicy implements ElectionPolicy {
                 .or(() -> InSyncFirstPolicy.pick(
                         group, live, ballot, id -> live.of(id).maxOffset() == 0))
                 .map(winner -> new Choice(winner, true));
+    }
+
+    /**
+     * The replica whose election by an operator loses least. That election waits for no member, and a drain only breaks ties: the
+     * operator can undrain a replica, but cannot undo a loss.
+     */
+    public static Optional<BrokerId> leastLoss(BrokerGroup group, LivenessView live) {
+        Candidates candidates = new Candidates(group, live);
+        List<BrokerId> left = group.replicas().keySet().stream()
+                .filter(id ->
+                        new UncleanPolicy().choose(group, live, Ballot.only(id)).isPresent())
+                .toList();
+        left = InSyncFirstPolicy.preferring(left, candidates::isClean);
+        left = InSyncFirstPolicy.preferring(left, candidates::mayWin);
+        left = InSyncFirstPolicy.preferring(left, id -> live.of(id).maxOffset() > 0);
+        left = Ranking.withBestLog(left, live);
+        left = InSyncFirstPolicy.preferring(left, id -> !candidates.lacksBacklog(id));
+        return Ranking.best(
+                InSyncFirstPolicy.preferring(
+                        left, id -> !group.replicas().get(id).drained()),
+                live);
     }
 }

@@ -10,6 +10,8 @@ import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveView;
+import io.mqcontroller.controller.decide.AgentFacts;
+import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Truncations;
@@ -68,6 +70,10 @@ public final class AgentStatuses {
             return before.equals(now) ? before : now;
         }
 
+        private int minInSyncReplicas() {
+            return durability.map(Durability::minInSyncReplicas).orElse(0);
+        }
+
         private AgentStatus status() {
             return new AgentStatus(
                     leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, truncations, durability);
@@ -105,20 +111,34 @@ public final class AgentStatuses {
         return said == null ? "" : said.unfit;
     }
 
-    /** Whether the agent reported last that its broker accepts no writes under this masterEpoch. */
-    public boolean deniesWrites(ReplicaKey key, int masterEpoch) {
-        Said said = agents.get(key);
-        return said != null && said.writableEpoch != masterEpoch;
+    /** What the agents of the replica and of its master have last reported about it. */
+    public AgentFacts factsOf(BrokerGroup group, BrokerId id) {
+        OptionalLong lagBytes = group.master().isEmpty() || group.isMaster(id)
+                ? OptionalLong.empty()
+                : lagBytes(new ReplicaKey(group.key(), group.master().get()), id);
+        Said said = agents.get(new ReplicaKey(group.key(), id));
+        return said == null
+                ? AgentFacts.unreported(lagBytes)
+                : new AgentFacts(
+                        said.unfit,
+                        said.minInSyncReplicas(),
+                        said.writableEpoch != group.masterEpoch(),
+                        said.knowsHandOver,
+                        said.log.filter(LogComparison::isDamaged).isPresent(),
+                        lagBytes);
     }
 
-    /** Whether the agent can hand its role over to another replica. */
-    public boolean knowsHandOver(ReplicaKey key) {
-        Said said = agents.get(key);
-        return said != null && said.knowsHandOver;
+    /** Whether the agent reports nothing that could be a problem in a group whose replicas are all alive and in sync. */
+    public boolean reportsNothingUnusual(BrokerGroup group, BrokerId id) {
+        Said said = agents.get(new ReplicaKey(group.key(), id));
+        return said == null
+                || (said.minInSyncReplicas() < Math.max(2, group.replicas().size())
+                        && said.log.filter(LogComparison::isDamaged).isEmpty()
+                        && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
     }
 
     /** Bytes that the slave lacks, as its master reported last; empty if the slave is not connected. */
-    public OptionalLong lagBytes(ReplicaKey master, BrokerId slave) {
+    private OptionalLong lagBytes(ReplicaKey master, BrokerId slave) {
         Said said = agents.get(master);
         return said == null
                 ? OptionalLong.empty()

@@ -81,8 +81,18 @@ final class ReplicaLife {
 
     ReplicaReport report(long nowMs) {
         long waitLeftMs = waitUntilMs > nowMs ? waitUntilMs - nowMs : 0;
+        boolean closing = reported && paths.isEmpty() && deadlineMs - nowMs < timeoutMs / 2;
         return new ReplicaReport(
-                alive, epoch, highestEpoch, maxOffset, priority, silentMs(nowMs), fitness, candidacy, waitLeftMs);
+                alive,
+                epoch,
+                highestEpoch,
+                maxOffset,
+                priority,
+                silentMs(nowMs),
+                fitness,
+                candidacy,
+                waitLeftMs,
+                closing || silentMs(nowMs) > timeoutMs / 2);
     }
 
     /** Time since the newest heartbeat, or -1 without one. */

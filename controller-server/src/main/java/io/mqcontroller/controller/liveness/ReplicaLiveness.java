@@ -266,8 +266,8 @@ public final class ReplicaLiveness {
         return life == null ? Fitness.FIT : life.fitness;
     }
 
-    /** Whether the replica reports itself fit, and has the unconsumed messages of all members of the SyncStateSet. */
-    public boolean canTakeOver(BrokerGroup group, BrokerId id) {
+    /** Whether the replica reports itself fit, no unknown epoch, and a log with the backlog of all members. */
+    public boolean reportsNothingUnusual(BrokerGroup group, BrokerId id) {
         ReplicaLife life = find(group.key(), id);
         if (life == null) {
             return true;
@@ -278,7 +278,7 @@ public final class ReplicaLiveness {
                 return false;
             }
         }
-        return life.fitness == Fitness.FIT;
+        return life.fitness == Fitness.FIT && life.epoch <= group.masterEpoch();
     }
 
     /** Time since the newest heartbeat that any controller heard, or -1 without one. */

@@ -13,6 +13,7 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.DamagedMasters;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.mastership.LeaseGrants;
@@ -50,6 +51,7 @@ final class AgentHeartbeats {
     private final ControllerObserver observer;
     private final AgentStatuses statuses;
     private final SwitchOvers switchOvers;
+    private final GroupAssessor assessor;
     private final DamagedMasters damagedMasters;
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
@@ -65,6 +67,7 @@ final class AgentHeartbeats {
             Losses losses,
             AgentStatuses statuses,
             SwitchOvers switchOvers,
+            GroupAssessor assessor,
             DamagedMasters damagedMasters,
             LogComparisonOrders logOrders,
             IdentityConflicts identities,
@@ -80,6 +83,7 @@ final class AgentHeartbeats {
         grants = new LeaseGrants(clock, log, elections, leases, observer);
         this.statuses = statuses;
         this.switchOvers = switchOvers;
+        this.assessor = assessor;
         this.damagedMasters = damagedMasters;
         this.logOrders = logOrders;
         this.identities = identities;
@@ -105,7 +109,7 @@ final class AgentHeartbeats {
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
         if (granted.isPresent() && !heartbeat.known().writesBlocked()) {
-            switchOvers.onWritable(group);
+            switchOvers.onPromoted(group, () -> assessor.assess(group).acceptsWrites());
             int required = heartbeat
                     .status()
                     .durability()

@@ -23,6 +23,7 @@ import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
 import io.mqcontroller.controller.mastership.FlappingBrake;
+import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
@@ -95,6 +96,7 @@ public final class ControllerCore {
     private final SlaveLags lags;
     private final GroupProblemFinder problems;
     private final SwitchOvers switchOvers;
+    private final GroupAssessor assessor;
     private final Drains drains;
     private final Elections elections;
     private final LogContradictions logs;
@@ -157,10 +159,11 @@ public final class ControllerCore {
         ElectionPauses pauses = new ElectionPauses(clock, log, marks, elections);
         IdentityConflicts identities = new IdentityConflicts(clock, log, liveness, leases);
         RecordCorrections corrections = new RecordCorrections(clock, log, liveness, elections, leases);
-        problems = new GroupProblemFinder(liveness, agents, identities, brake, log);
-        view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
         switchOvers = new SwitchOvers(clock, log, liveness, agents, observer);
-        drains = new Drains(clock, log, marks, switchOvers, observer);
+        assessor = new GroupAssessor(clock, log, liveness, agents, elections, switchOvers);
+        problems = new GroupProblemFinder(liveness, agents, assessor, identities, brake, log);
+        view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
+        drains = new Drains(clock, log, marks, switchOvers, assessor, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
         SyncStateSets syncStateSets =
                 new SyncStateSets(settings, clock, log, liveness, elections, logs, marks, observer);
@@ -181,6 +184,7 @@ public final class ControllerCore {
                 agents,
                 leases,
                 switchOvers,
+                assessor,
                 drains,
                 syncStateSets,
                 new AgentHeartbeats(
@@ -193,13 +197,14 @@ public final class ControllerCore {
                         losses,
                         agents,
                         switchOvers,
-                        new DamagedMasters(switchOvers, drains),
+                        assessor,
+                        new DamagedMasters(switchOvers, assessor),
                         logOrders,
                         identities,
                         corrections,
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, observer),
-                new GroupInspection(clock, liveness, elections, leases, agents, logs, lags, problems),
+                new GroupInspection(clock, liveness, elections, leases, agents, assessor, logs, lags, problems),
                 logOrders,
                 identities,
                 observer);
@@ -230,7 +235,7 @@ public final class ControllerCore {
                 marks,
                 switchOvers,
                 drains,
-                new PreferredMasters(settings.preferredMasterHoldMs(), clock, log, liveness, switchOvers),
+                new PreferredMasters(settings.preferredMasterHoldMs(), clock, log, switchOvers, assessor),
                 syncStateSets,
                 new LeaseLength(settings.lease(), clock, log),
                 identities,
@@ -338,9 +343,10 @@ public final class ControllerCore {
         } else if (event instanceof ControllerEvent.StateAt wanted) {
             wanted.answer().accept(recentStates.upTo(wanted.index()));
         } else if (event instanceof ControllerEvent.OverviewWanted wanted) {
-            wanted.answer().accept(new GroupReporter(log, liveness, lags, agents, clock).overview());
+            wanted.answer().accept(new GroupReporter(log, liveness, lags, agents, assessor, clock).overview());
         } else if (event instanceof ControllerEvent.LivesWanted wanted) {
-            wanted.answer().accept(new GroupReporter(log, liveness, lags, agents, clock).livesOf(wanted.groups()));
+            wanted.answer()
+                    .accept(new GroupReporter(log, liveness, lags, agents, assessor, clock).livesOf(wanted.groups()));
         } else if (event instanceof ControllerEvent.Restore restore) {
             onRestore(restore);
         } else {

@@ -15,6 +15,7 @@ import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.ApplyBrokerId;
 import io.mqcontroller.controller.decide.CleanBrokers;
 import io.mqcontroller.controller.decide.Decision;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.RegisterBroker;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -25,6 +26,7 @@ import io.mqcontroller.controller.mastership.ElectionPauses;
 import io.mqcontroller.controller.mastership.ElectionRequests;
 import io.mqcontroller.controller.mastership.Elections;
 import io.mqcontroller.controller.mastership.EndedBrokers;
+import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogMarks;
@@ -72,6 +74,7 @@ final class RequestHandler {
     private final AgentStatuses agents;
     private final MasterLeases leases;
     private final SwitchOvers switchOvers;
+    private final GroupAssessor assessor;
     private final Drains drains;
     private final SyncStateSets syncStateSets;
     private final AgentHeartbeats agentHeartbeats;
@@ -93,6 +96,7 @@ final class RequestHandler {
             AgentStatuses agents,
             MasterLeases leases,
             SwitchOvers switchOvers,
+            GroupAssessor assessor,
             Drains drains,
             SyncStateSets syncStateSets,
             AgentHeartbeats agentHeartbeats,
@@ -112,6 +116,7 @@ final class RequestHandler {
         this.agents = agents;
         this.leases = leases;
         this.switchOvers = switchOvers;
+        this.assessor = assessor;
         this.drains = drains;
         this.syncStateSets = syncStateSets;
         this.agentHeartbeats = agentHeartbeats;
@@ -225,21 +230,23 @@ final class RequestHandler {
                     answer,
                     Refusal.UNKNOWN_REPLICA,
                     "replica " + request.to() + " of " + group.key() + " is not registered");
-        } else if (group.isMaster(request.to()) && liveness.isAlive(group.key(), request.to())) {
-            switchOvers.confirmMaster(group, answer);
+            return;
+        }
+        GroupAssessment assessment = assessor.assess(group);
+        Optional<String> obstacle = assessment.whyNoSwitchover(
+                request.to(), new GroupAssessment.Options(request.maxLagBytes(), request.mayLose()));
+        if (obstacle.isPresent()) {
+            switchOvers.refuse(answer, obstacle.get());
+        } else if (group.isMaster(request.to())) {
+            switchOvers.confirmMaster(assessment, answer);
+        } else if (assessment.masterHandsOver()) {
+            switchOvers.order(group, request, answer);
         } else {
-            Optional<String> obstacle = switchOvers.obstacle(group, request);
-            if (obstacle.isPresent()) {
-                switchOvers.refuse(answer, obstacle.get());
-            } else if (switchOvers.canHandOver(group)) {
-                switchOvers
-                        .tooFarBehind(group, request)
-                        .ifPresentOrElse(
-                                why -> switchOvers.refuse(answer, why),
-                                () -> switchOvers.order(group, request, answer));
-            } else {
-                switchOverAtOnce(group, request, answer);
-            }
+            // A master without an agent cannot be asked to wait: RocketMQ's protocol has only the election.
+            electionRequests.elect(
+                    group,
+                    new ControllerService.ElectMaster(request.group(), Optional.of(request.to()), true, true),
+                    switchOvers.afterPromotion(answer));
         }
     }
 
@@ -301,26 +308,6 @@ final class RequestHandler {
                     "replica " + unknown.get() + " of " + group.key() + " is not registered");
         } else {
             log.confirm(answer, new Reply.Done<>(logOrders.order(group, request.id(), request.newestBytes())));
-        }
-    }
-
-    /**
-     * Switches over from a master without an agent, which can't be asked to wait: RocketMQ's protocol has only the
-     * election.
-     */
-    private void switchOverAtOnce(
-            BrokerGroup group, ControllerService.SwitchOver request, Consumer<Reply<Elected>> answer) {
-        if (request.mayLose()) {
-            electionRequests.elect(
-                    group,
-                    new ControllerService.ElectMaster(request.group(), Optional.of(request.to()), true, true),
-                    switchOvers.afterPromotion(answer));
-        } else {
-            switchOvers.refuse(
-                    answer,
-                    "NEEDS_AGENT: the master of " + group.key()
-                            + " has no agent, so a switchover would lose the acknowledged messages that replica "
-                            + request.to() + " lacks; the request must allow that loss");
         }
     }
 

@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.LogComparison;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.BrokerGroup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,11 +17,11 @@ public final class DamagedMasters {
     private static final Logger LOG = LoggerFactory.getLogger(DamagedMasters.class);
 
     private final SwitchOvers switchOvers;
-    private final Drains drains;
+    private final GroupAssessor assessor;
 
-    public DamagedMasters(SwitchOvers switchOvers, Drains drains) {
+    public DamagedMasters(SwitchOvers switchOvers, GroupAssessor assessor) {
         this.switchOvers = switchOvers;
-        this.drains = drains;
+        this.assessor = assessor;
     }
 
     /**
@@ -31,16 +32,22 @@ public final class DamagedMasters {
         boolean damaged = heartbeat.role() == AgentRole.MASTER
                 && group.isMaster(heartbeat.id())
                 && heartbeat.status().log().map(LogComparison::isDamaged).orElse(false);
-        if (damaged && switchOvers.canHandOver(group)) {
-            drains.heirOf(group).ifPresent(heir -> {
-                LOG.warn(
-                        "event=damaged_master_replaced group={} master={} to={} damage=\"{}\"",
-                        group.key(),
-                        heartbeat.id(),
-                        heir,
-                        heartbeat.status().log().map(LogComparison::damage).orElse(""));
-                switchOvers.order(group, SwitchOver.byDefault(group.key(), heir), reply -> {});
-            });
+        if (damaged) {
+            assessor.assess(group).successors(GroupAssessment.Options.DEFAULT).stream()
+                    .findFirst()
+                    .ifPresent(heir -> {
+                        LOG.warn(
+                                "event=damaged_master_replaced group={} master={} to={} damage=\"{}\"",
+                                group.key(),
+                                heartbeat.id(),
+                                heir,
+                                heartbeat
+                                        .status()
+                                        .log()
+                                        .map(LogComparison::damage)
+                                        .orElse(""));
+                        switchOvers.order(group, SwitchOver.byDefault(group.key(), heir), reply -> {});
+                    });
         }
     }
 }

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -35,6 +36,7 @@ public final class Drains implements LeaderTask {
     private final DecisionLog log;
     private final LogMarks marks;
     private final SwitchOvers switchOvers;
+    private final GroupAssessor assessor;
     private final ControllerObserver observer;
 
     /**
@@ -47,11 +49,17 @@ public final class Drains implements LeaderTask {
     private long dueMs = Long.MIN_VALUE;
 
     public Drains(
-            LoopClock clock, DecisionLog log, LogMarks marks, SwitchOvers switchOvers, ControllerObserver observer) {
+            LoopClock clock,
+            DecisionLog log,
+            LogMarks marks,
+            SwitchOvers switchOvers,
+            GroupAssessor assessor,
+            ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
         this.marks = marks;
         this.switchOvers = switchOvers;
+        this.assessor = assessor;
         this.observer = observer;
     }
 
@@ -152,9 +160,11 @@ public final class Drains implements LeaderTask {
     }
 
     private boolean begin(BrokerGroup group) {
-        Optional<BrokerId> heir = switchOvers.canHandOver(group) ? heirOf(group) : Optional.empty();
+        GroupAssessment assessment = assessor.assess(group);
+        Optional<BrokerId> heir =
+                assessment.successors(GroupAssessment.Options.DEFAULT).stream().findFirst();
         if (heir.isEmpty()) {
-            hindrances.put(group.key(), hindranceOf(group));
+            hindrances.put(group.key(), hindranceOf(assessment));
             return false;
         }
         hindrances.put(group.key(), "");
@@ -166,41 +176,16 @@ public final class Drains implements LeaderTask {
         return true;
     }
 
-    /** The replica that lacks the fewest bytes, among those that can take over and are not drained. */
-    Optional<BrokerId> heirOf(BrokerGroup group) {
-        Optional<BrokerId> best = Optional.empty();
-        long least = Long.MAX_VALUE;
-        for (BrokerId id : group.replicas().keySet()) {
-            SwitchOver possible = SwitchOver.byDefault(group.key(), id);
-            if (group.isMaster(id)
-                    || switchOvers.obstacle(group, possible).isPresent()
-                    || switchOvers.tooFarBehind(group, possible).isPresent()) {
-                continue;
-            }
-            long lag = switchOvers.lagBytes(group, id).orElse(Long.MAX_VALUE);
-            if (best.isEmpty() || lag < least) {
-                best = Optional.of(id);
-                least = lag;
-            }
-        }
-        return best;
-    }
-
-    private String hindranceOf(BrokerGroup group) {
-        if (!switchOvers.canHandOver(group)) {
+    private static String hindranceOf(GroupAssessment assessment) {
+        if (!assessment.masterHandsOver()) {
             return "NEEDS_AGENT: the master has no agent, so a switchover may lose messages; switch over"
                     + " manually with --may-lose";
         }
-        List<String> reasons = new ArrayList<>();
-        for (BrokerId id : group.replicas().keySet()) {
-            SwitchOver possible = SwitchOver.byDefault(group.key(), id);
-            if (!group.isMaster(id)) {
-                switchOvers
-                        .obstacle(group, possible)
-                        .or(() -> switchOvers.tooFarBehind(group, possible))
-                        .ifPresent(reasons::add);
-            }
-        }
+        BrokerGroup group = assessment.group();
+        List<String> reasons = group.replicas().keySet().stream()
+                .filter(id -> !group.isMaster(id))
+                .flatMap(id -> assessment.whyNoSwitchover(id, GroupAssessment.Options.DEFAULT).stream())
+                .toList();
         return reasons.isEmpty() ? "NO_OTHER: the group has no other replica" : String.join("; ", reasons);
     }
 }

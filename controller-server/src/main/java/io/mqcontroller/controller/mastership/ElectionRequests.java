@@ -74,10 +74,8 @@ public final class ElectionRequests {
 
     private void attempt(BrokerGroup group, Request request) {
         Optional<BrokerId> requester = request.asked.requester();
-        if (requester.isEmpty()) {
-            electByNeed(group, request);
-        } else if (request.asked.designate()) {
-            electDesignated(group, requester.get(), request);
+        if (requester.isEmpty() || request.asked.designate()) {
+            carryOut(group, elections.requested(group, requester, request.asked.mayLose()), request);
         } else if (!group.has(requester.get())) {
             refuse(
                     request,
@@ -86,33 +84,6 @@ public final class ElectionRequests {
         } else {
             electForReplica(group, group.replicas().get(requester.get()), request);
         }
-    }
-
-    /** A SyncStateSet that agents contradict does not prove that its members have every message. */
-    private void electDesignated(BrokerGroup group, BrokerId target, Request request) {
-        boolean mayLose = request.asked.mayLose();
-        if (!mayLose && elections.softState(group.key()).isDisputed(group)) {
-            refuseForNow(group, request);
-        } else {
-            carryOut(group, ElectMaster.ordered(group, viewOf(group), elections.policy(), target, mayLose), request);
-        }
-    }
-
-    private void electByNeed(BrokerGroup group, Request request) {
-        if (group.everElected()) {
-            elections
-                    .decide(group)
-                    .ifPresentOrElse(
-                            decision -> carryOut(group, decision, request), () -> refuseForNow(group, request));
-            return;
-        }
-        String why = firstElections().whyItWaits(group, elections.softState(group.key()));
-        refuse(
-                request,
-                Refusal.NO_ELIGIBLE_REPLICA,
-                why.isEmpty()
-                        ? group.key() + " has never had a master; a registered replica must request its first election"
-                        : why);
     }
 
     /** A replica that asks for itself has no role, and counts as alive. */

@@ -8,6 +8,7 @@ import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.decide.ElectMaster.Election;
 import io.mqcontroller.controller.decide.ElectionPolicy;
+import io.mqcontroller.controller.decide.OpenPromotion;
 import io.mqcontroller.controller.decide.SameMasterPolicy;
 import io.mqcontroller.controller.history.ElectionCauses;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -21,6 +22,7 @@ import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -203,8 +205,24 @@ public final class Elections implements LeaderTask {
 
     /** The election that a group that had a master needs now; empty while {@link #whyUndecided} has a reason. */
     Optional<Decision<Election>> decide(BrokerGroup group) {
-        GroupSoftState state = softState(group.key());
         LivenessView live = viewOf(group);
+        Optional<Decision<Election>> decision = foresee(group, live);
+        if (decision.isPresent()) {
+            if (!live.isMasterAlive(group)) {
+                softState(group.key()).giveUpRestart();
+            }
+        } else if (isPaused(group)) {
+            causes.needed(group, live, clock.nowMs());
+        } else if (backoffLeftMs(group) > 0) {
+            causes.needed(group, live, clock.nowMs());
+            // On a grid, so that the timers of several checks become one.
+            lookAgainAt((Math.floorDiv(clock.nowMs(), BACKOFF_CHECK_MS) + 1) * BACKOFF_CHECK_MS, group);
+        }
+        return decision;
+    }
+
+    private Optional<Decision<Election>> foresee(BrokerGroup group, LivenessView live) {
+        GroupSoftState state = softState(group.key());
         if (state.isDisputed(group) || awaitsFirstWitness(group, live)) {
             return Optional.empty();
         }
@@ -218,14 +236,13 @@ public final class Elections implements LeaderTask {
             if (live.isAlive(master.id())) {
                 return Optional.of(ElectMaster.afterRestart(group, live, paused ? new SameMasterPolicy() : policy));
             }
-            if (paused || liveness.isRestarting(master)) {
+            if (liveness.isRestarting(master)) {
                 return Optional.empty();
             }
-            state.giveUpRestart();
+            if (paused) {
+                return whilePaused(group, live);
+            }
         } else if (!paused && backoffLeftMs(group) > 0) {
-            causes.needed(group, live, clock.nowMs());
-            // On a grid, so that the timers of several checks become one.
-            lookAgainAt((Math.floorDiv(clock.nowMs(), BACKOFF_CHECK_MS) + 1) * BACKOFF_CHECK_MS, group);
             return Optional.empty();
         }
         if (paused && state.heirOf(group).isEmpty()) {
@@ -236,12 +253,39 @@ public final class Elections implements LeaderTask {
                 .orElseGet(() -> ElectMaster.byNeed(group, live, policy)));
     }
 
-    private Optional<Decision<Election>> whilePaused(BrokerGroup group, LivenessView live) {
+    private static Optional<Decision<Election>> whilePaused(BrokerGroup group, LivenessView live) {
         if (group.master().filter(id -> live.of(id).mayBeMaster()).isPresent()) {
             return Optional.of(Decision.noChange(new Election(group, false)));
         }
-        causes.needed(group, live, clock.nowMs());
-        return Optional.empty();
+        ElectionPolicy same = new SameMasterPolicy();
+        return same.choose(group, live, ElectionPolicy.Ballot.OPEN)
+                .map(choice -> ElectMaster.byNeed(group, live, same));
+    }
+
+    /**
+     * Decides an operator's election without carrying it out, so that a dry run gets the same answer.
+     *
+     * @param target empty: the best candidate, if the group needs a master
+     */
+    public Decision<Election> requested(BrokerGroup group, Optional<BrokerId> target, boolean mayLose) {
+        Optional<Decision<Election>> decision;
+        if (target.isPresent()) {
+            // A SyncStateSet that agents contradict does not prove that its members have every message.
+            decision = !mayLose && softState(group.key()).isDisputed(group)
+                    ? Optional.empty()
+                    : Optional.of(ElectMaster.ordered(group, viewOf(group), policy, target.get(), mayLose));
+        } else if (group.everElected()) {
+            decision = foresee(group, viewOf(group));
+        } else {
+            String why = whyFirstElectionWaits(group);
+            return Decision.refused(
+                    Refusal.NO_ELIGIBLE_REPLICA,
+                    why.isEmpty()
+                            ? group.key()
+                                    + " has never had a master; a registered replica must request its first election"
+                            : why);
+        }
+        return decision.orElseGet(() -> Decision.refused(Refusal.NO_ELIGIBLE_REPLICA, whyUndecided(group)));
     }
 
     public boolean isPaused(BrokerGroup group) {
@@ -352,6 +396,13 @@ public final class Elections implements LeaderTask {
                 && !group.masterReplica().orElseThrow().mark().hasRestarted()) {
             records.add(
                     1, new MetadataRecord.CauseNoted(group.key(), MetadataRecord.CauseNoted.Cause.MASTER_LOST_ROLE));
+        }
+        if (change.master().isEmpty()
+                && change.reason() == ElectionReason.MASTER_RESTARTED
+                && isPaused(group)
+                && marks.mayRecord()) {
+            records.add(
+                    new MetadataRecord.PromotionChanged(group.key(), Optional.of(OpenPromotion.awaitingReturn(group))));
         }
         losses.onElection(group, viewOf(group), change).ifPresent(records::add);
         return records;

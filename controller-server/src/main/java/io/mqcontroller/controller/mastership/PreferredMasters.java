@@ -1,8 +1,8 @@
 package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.liveness.LoopClock;
-import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -28,8 +28,9 @@ public final class PreferredMasters implements LeaderTask {
     private final long holdMs;
     private final LoopClock clock;
     private final DecisionLog log;
-    private final ReplicaLiveness liveness;
+
     private final SwitchOvers switchOvers;
+    private final GroupAssessor assessor;
     private SortedMap<GroupKey, Waiting> waiting = new TreeMap<>();
     private long dueMs = Long.MIN_VALUE;
 
@@ -38,12 +39,13 @@ public final class PreferredMasters implements LeaderTask {
 
     /** @param holdMs for how long a preferred replica must be able to take over; 0: masters stay */
     public PreferredMasters(
-            long holdMs, LoopClock clock, DecisionLog log, ReplicaLiveness liveness, SwitchOvers switchOvers) {
+            long holdMs, LoopClock clock, DecisionLog log, SwitchOvers switchOvers, GroupAssessor assessor) {
         this.holdMs = holdMs;
         this.clock = clock;
         this.log = log;
-        this.liveness = liveness;
+
         this.switchOvers = switchOvers;
+        this.assessor = assessor;
     }
 
     @Override
@@ -91,22 +93,15 @@ public final class PreferredMasters implements LeaderTask {
 
     /** The best replica of those that are preferred to the master, and could take over now. */
     private Optional<BrokerId> preferred(BrokerGroup group) {
-        if (group.master().isEmpty()
-                || !switchOvers.canHandOver(group)
-                || log.speculative().pauseOf(group).isPresent()) {
+        GroupAssessment assessment = assessor.assess(group);
+        if (!assessment.masterHandsOver() || assessment.paused()) {
             return Optional.empty();
         }
-        LivenessView live = liveness.view(group.key(), clock.nowMs());
+        LivenessView live = assessment.live();
         int mastersPriority = live.of(group.master().get()).priority();
-        return group.replicas().keySet().stream()
-                .filter(id -> live.of(id).priority() < mastersPriority && mayTakeOver(group, id))
+        return assessment.successors(GroupAssessment.Options.DEFAULT).stream()
+                .filter(id -> live.of(id).priority() < mastersPriority)
                 .min(Comparator.comparingInt(id -> live.of(id).priority()));
-    }
-
-    private boolean mayTakeOver(BrokerGroup group, BrokerId id) {
-        SwitchOver request = SwitchOver.byDefault(group.key(), id);
-        return switchOvers.obstacle(group, request).isEmpty()
-                && switchOvers.tooFarBehind(group, request).isEmpty();
     }
 
     private void begin(Map.Entry<GroupKey, Waiting> due) {

@@ -7,8 +7,7 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.decide.Candidates;
-import io.mqcontroller.controller.decide.EligibilityReport;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
@@ -16,16 +15,14 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
-import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +36,10 @@ import org.slf4j.LoggerFactory;
 public final class SwitchOvers implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(SwitchOvers.class);
 
-    /** Time for the order to reach the agent, the result to come back, and an election to be committed; then again for the promotion. */
+    /**
+     * Time for the order to reach the agent, the result to come back, and an election to be committed; then again for the
+     * promotion, and for slaves to join.
+     */
     private static final long UNTIL_UNKNOWN_MS = 5_000;
 
     private static final int ORDERS_PER_TERM_BITS = 20;
@@ -66,15 +66,21 @@ public final class SwitchOvers implements LeaderTask {
      *
      * @param from the master that has handed over, if one has
      * @param changed false if the target was the recorded master before the request
+     * @param awaitsSlaves whether the target has taken the role, and lacks only its {@code minInSyncReplicas}
      */
     private record Promoting(
             Optional<BrokerId> from,
             BrokerId to,
             int masterEpoch,
             boolean changed,
+            boolean awaitsSlaves,
             long untilMs,
             long askedMs,
-            Consumer<Reply<Elected>> answer) {}
+            Consumer<Reply<Elected>> answer) {
+        Promoting awaitingSlavesUntil(long atMs) {
+            return new Promoting(from, to, masterEpoch, changed, true, atMs, askedMs, answer);
+        }
+    }
 
     public SwitchOvers(
             LoopClock clock,
@@ -115,8 +121,12 @@ public final class SwitchOvers implements LeaderTask {
     }
 
     private static Reply<Elected> unconfirmed(Promoting waiting, String when) {
-        return new Reply.Indeterminate<>("replica " + waiting.to + " is elected under masterEpoch "
-                + waiting.masterEpoch + ", but did not report that it accepts writes " + when + "; check the group");
+        return new Reply.Indeterminate<>(
+                "replica " + waiting.to + " is elected under masterEpoch " + waiting.masterEpoch
+                        + (waiting.awaitsSlaves
+                                ? ", but rejects sends: too few slaves for its minInSyncReplicas joined "
+                                : ", but did not report that it accepts writes ")
+                        + when + "; check the group");
     }
 
     @Override
@@ -158,73 +168,16 @@ public final class SwitchOvers implements LeaderTask {
         }
     }
 
-    /**
-     * Why the master can't hand over to this replica; empty if it can. For a master without an agent, check {@link
-     * #canHandOver} as well.
-     */
-    public Optional<String> obstacle(BrokerGroup group, SwitchOver request) {
-        BrokerId to = request.to();
-        LivenessView live = liveness.view(group.key(), clock.nowMs());
-        if (group.master().isEmpty()) {
-            return Optional.of("NO_MASTER: " + group.key() + " has no master to switch over from");
-        }
-        if (underWay.containsKey(group.key())) {
-            return Optional.of(underWay(group, underWay.get(group.key()).order.to()));
-        }
-        if (promoting.containsKey(group.key())) {
-            return Optional.of(underWay(group, promoting.get(group.key()).to));
-        }
-        if (!group.syncStateSet().contains(to)) {
-            return Optional.of("NOT_IN_SYNC: replica " + to + " is not in the SyncStateSet "
-                    + group.syncStateSet().describeMembers() + " of " + group.key());
-        }
-        Candidates candidates = new Candidates(group, live);
-        if (!live.of(to).mayBeMaster() || live.of(to).fitness() == Fitness.UNFIT || !candidates.isClean(to)) {
-            return Optional.of("NOT_ELIGIBLE: replica " + to + " of " + group.key() + ": "
-                    + EligibilityReport.explain(group, live, to, agents.unfit(new ReplicaKey(group.key(), to)))
-                            .text());
-        }
-        if (group.replicas().get(to).drained()) {
-            return Optional.of("DRAINED: replica " + to + " of " + group.key() + " is being drained; undrain it first");
-        }
-        if (!request.mayLose() && candidates.lacksBacklog(to)) {
-            return Optional.of(EligibilityReport.lacksBacklog(group, live, to));
-        }
-        return Optional.empty();
-    }
-
-    private static String underWay(BrokerGroup group, BrokerId to) {
-        return "UNDER_WAY: a switchover of " + group.key() + " to replica " + to + " is still in progress";
-    }
-
-    /** Whether the master has an agent that can hand over. */
-    public boolean canHandOver(BrokerGroup group) {
-        return group.masterReplica().filter(master -> master.agent()).isPresent()
-                && agents.knowsHandOver(
-                        new ReplicaKey(group.key(), group.master().orElseThrow()));
+    /** The target of the group's switchover, until that has ended. */
+    Optional<BrokerId> targetOf(GroupKey group) {
+        return Optional.ofNullable(underWay.get(group))
+                .map(one -> one.order.to())
+                .or(() -> Optional.ofNullable(promoting.get(group)).map(Promoting::to));
     }
 
     /** Whether no switch-over is under way. */
     boolean isIdle() {
         return underWay.isEmpty() && promoting.isEmpty();
-    }
-
-    /** Bytes that the replica lacks, as the master reported last; empty if it does not copy from the master. */
-    OptionalLong lagBytes(BrokerGroup group, BrokerId id) {
-        return agents.lagBytes(new ReplicaKey(group.key(), group.master().orElseThrow()), id);
-    }
-
-    /** Why the replica is too far behind, as the master reported last; empty if it is not. */
-    public Optional<String> tooFarBehind(BrokerGroup group, SwitchOver request) {
-        OptionalLong lagBytes = lagBytes(group, request.to());
-        if (lagBytes.isEmpty()) {
-            return Optional.of("NOT_CONNECTED: replica " + request.to() + " of " + group.key()
-                    + " is not replicating from the master " + group.master().orElseThrow());
-        }
-        return lagBytes.getAsLong() > request.maxLagBytes()
-                ? Optional.of("TOO_FAR_BEHIND: replica " + request.to() + " of " + group.key() + " lacks "
-                        + lagBytes.getAsLong() + " bytes; at most " + request.maxLagBytes() + " are allowed")
-                : Optional.empty();
     }
 
     /** Orders a switch-over. The master gets the order with the answer to its next heartbeat. */
@@ -309,8 +262,9 @@ public final class SwitchOvers implements LeaderTask {
     }
 
     /** Answers a request for the replica that is the recorded master already, once that replica accepts writes. */
-    public void confirmMaster(BrokerGroup group, Consumer<Reply<Elected>> answer) {
-        boolean promoted = !promoting.containsKey(group.key())
+    public void confirmMaster(GroupAssessment assessment, Consumer<Reply<Elected>> answer) {
+        BrokerGroup group = assessment.group();
+        boolean promoted = assessment.acceptsWrites()
                 && agents.of(new ReplicaKey(group.key(), group.master().orElseThrow()))
                         .filter(agent -> agent.role() == AgentRole.MASTER)
                         .isPresent();
@@ -346,21 +300,26 @@ public final class SwitchOvers implements LeaderTask {
             Consumer<Reply<Elected>> answer) {
         BrokerId to = group.master().orElseThrow();
         Promoting waiting = new Promoting(
-                from, to, group.masterEpoch(), changed, clock.nowMs() + UNTIL_UNKNOWN_MS, askedMs, answer);
+                from, to, group.masterEpoch(), changed, false, clock.nowMs() + UNTIL_UNKNOWN_MS, askedMs, answer);
         if (!group.replicas().get(to).agent()) {
             // RocketMQ's heartbeats do not tell a broker's role.
             succeed(group, waiting);
         } else if (promoting.putIfAbsent(group.key(), waiting) != null) {
-            refuse(answer, underWay(group, promoting.get(group.key()).to));
+            refuse(answer, GroupAssessment.underWay(group, promoting.get(group.key()).to));
         }
     }
 
-    /** The recorded master accepts writes under its epoch, which completes a switchover to it. */
-    public void onWritable(BrokerGroup group) {
+    /** The recorded master has its role and a lease. A switchover to it is complete once the group accepts writes. */
+    public void onPromoted(BrokerGroup group, BooleanSupplier acceptsWrites) {
         Promoting waiting = promoting.get(group.key());
-        if (waiting != null && waiting.masterEpoch == group.masterEpoch()) {
+        if (waiting == null || waiting.masterEpoch != group.masterEpoch()) {
+            return;
+        }
+        if (acceptsWrites.getAsBoolean()) {
             promoting.remove(group.key());
             succeed(group, waiting);
+        } else if (!waiting.awaitsSlaves) {
+            promoting.put(group.key(), waiting.awaitingSlavesUntil(clock.nowMs() + UNTIL_UNKNOWN_MS));
         }
     }
 

@@ -3,10 +3,14 @@ package io.mqcontroller.controller.reports;
 import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.GroupDetails;
+import io.mqcontroller.controller.api.GroupVerdicts;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.Candidates;
+import io.mqcontroller.controller.decide.Decision;
+import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.SurvivalRules;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -15,6 +19,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -25,6 +30,7 @@ import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +44,7 @@ public final class GroupInspection {
     private final Elections elections;
     private final MasterLeases leases;
     private final AgentStatuses agents;
+    private final GroupAssessor assessor;
     private final LogContradictions logs;
     private final SlaveLags lags;
     private final GroupProblemFinder problems;
@@ -48,6 +55,7 @@ public final class GroupInspection {
             Elections elections,
             MasterLeases leases,
             AgentStatuses agents,
+            GroupAssessor assessor,
             LogContradictions logs,
             SlaveLags lags,
             GroupProblemFinder problems) {
@@ -56,6 +64,7 @@ public final class GroupInspection {
         this.elections = elections;
         this.leases = leases;
         this.agents = agents;
+        this.assessor = assessor;
         this.logs = logs;
         this.lags = lags;
         this.problems = problems;
@@ -73,7 +82,7 @@ public final class GroupInspection {
         boolean more = found.size() > limit;
         return new GroupDetails.Page(
                 found.subList(0, more ? limit : found.size()).stream()
-                        .map(group -> details(group, state))
+                        .map(group -> details(group, state, query.options()))
                         .toList(),
                 more);
     }
@@ -91,14 +100,40 @@ public final class GroupInspection {
         return unfit.isEmpty() ? logs.whyNotInSync(group, id) : Explanation.of(Why.AGENT_SAYS, unfit, "text", unfit);
     }
 
-    /** Why the replica can't become master now, if it can't. */
-    private Explanation whyNotMaster(BrokerGroup group, LivenessView live, BrokerId id) {
-        if (elections.policy().choose(group, live, Ballot.only(id)).isEmpty()) {
-            return EligibilityReport.explain(group, live, id, agents.unfit(new ReplicaKey(group.key(), id)));
+    private GroupVerdicts verdicts(GroupAssessment assessment, GroupAssessment.Options options) {
+        BrokerGroup group = assessment.group();
+        return new GroupVerdicts(
+                assessment.acceptsWrites(),
+                problems.findings(assessment).stream()
+                        .map(GroupAssessment.Finding::reason)
+                        .toList(),
+                assessment.successors(options),
+                assessment.uncleanSuccessor(),
+                new Candidates(group, assessment.live()).stoppedWithEverything(),
+                election(assessment, Optional.empty(), false),
+                group.replicas().keySet().stream()
+                        .map(id -> new GroupVerdicts.OfReplica(
+                                id,
+                                assessment.whyNoSwitchover(id, options).orElse(""),
+                                election(assessment, Optional.of(id), options.mayLose())))
+                        .toList());
+    }
+
+    private GroupVerdicts.Election election(GroupAssessment assessment, Optional<BrokerId> target, boolean mayLose) {
+        Decision<ElectMaster.Election> decision = elections.requested(assessment.group(), target, mayLose);
+        if (decision instanceof Decision.Refused<ElectMaster.Election> refused) {
+            return new GroupVerdicts.Election(Optional.empty(), refused.message(), false);
         }
-        return group.replicas().get(id).drained()
-                ? Explanation.of(Why.DRAINED, "it is being drained")
-                : Explanation.NONE;
+        Decision.Accepted<ElectMaster.Election> accepted = (Decision.Accepted<ElectMaster.Election>) decision;
+        Optional<BrokerId> winner = accepted.result().group().master();
+        if (winner.isEmpty()) {
+            return new GroupVerdicts.Election(
+                    winner, EligibilityReport.nobodyIn(assessment.group(), assessment.live()), false);
+        }
+        boolean loses = accepted.records().stream()
+                .anyMatch(record -> record instanceof MetadataRecord.MasterChanged change
+                        && (change.unclean() || assessment.lacksBacklog(winner.get())));
+        return new GroupVerdicts.Election(winner, "", loses);
     }
 
     /** Why a group that needs an election has none yet, if it needs one. */
@@ -127,8 +162,9 @@ public final class GroupInspection {
                         leaseMs);
     }
 
-    private GroupDetails details(BrokerGroup group, ClusterMetadata state) {
-        LivenessView live = liveness.view(group.key(), clock.nowMs());
+    private GroupDetails details(BrokerGroup group, ClusterMetadata state, GroupAssessment.Options options) {
+        GroupAssessment assessment = assessor.assess(group);
+        LivenessView live = assessment.live();
         List<GroupDetails.OfReplica> replicas = new ArrayList<>();
         for (BrokerId id : group.replicas().keySet()) {
             ReplicaKey key = new ReplicaKey(group.key(), id);
@@ -145,14 +181,14 @@ public final class GroupInspection {
                     life.confirmOffset(),
                     life.timeoutMs(),
                     life.through(),
-                    whyNotMaster(group, live, id),
+                    assessment.whyNotElectable(id),
                     whyNotInSync(group, id, live.isAlive(id)),
                     agents.of(key),
                     asSlave,
                     group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs()),
                     problems.copiesOf(key),
                     agents.unfit(key),
-                    new Candidates(group, live).lacksBacklog(id),
+                    assessment.lacksBacklog(id),
                     agents.zoneOf(key),
                     live.isAlive(id) && agents.registeredMs(key) > 0
                             ? agents.registeredMs(key) + live.of(id).silentMs()
@@ -169,7 +205,8 @@ public final class GroupInspection {
                 new SurvivalRules(
                                 group, live, id -> durabilityOf(group, id), elections.policy() instanceof UncleanPolicy)
                         .verdicts(),
-                elections.flappingOf(group.key()));
+                elections.flappingOf(group.key()),
+                Optional.of(verdicts(assessment, options)));
     }
 
     private Optional<Durability> durabilityOf(BrokerGroup group, BrokerId id) {

@@ -1,20 +1,20 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.GroupProblems;
-import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.ReplicaProblem;
+import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.FlappingBrake;
+import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.IdentityConflicts.Claimant;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
-import io.mqcontroller.controller.state.ElectionPause;
-import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
@@ -29,10 +29,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds the groups that are not well, and remembers since when. A follower knows no liveness, so it finds only what the
@@ -45,26 +43,23 @@ public final class GroupProblemFinder {
 
     private final ReplicaLiveness liveness;
     private final AgentStatuses agents;
+    private final GroupAssessor assessor;
     private final IdentityConflicts identities;
     private final FlappingBrake brake;
     private final DecisionLog log;
-    private Set<ReplicaKey> damaged = Set.of();
     private Map<ReplicaKey, List<String>> copies = Map.of();
     private Map<GroupKey, GroupProblem> known = Map.of();
-
-    private record Finding(Reason reason, List<BrokerId> replicas) {
-        /** Of a group that has no other one. In some clusters all groups are so. */
-        private static final Optional<Finding> ONE_REPLICA = Optional.of(new Finding(Reason.ONE_REPLICA, List.of()));
-    }
 
     public GroupProblemFinder(
             ReplicaLiveness liveness,
             AgentStatuses agents,
+            GroupAssessor assessor,
             IdentityConflicts identities,
             FlappingBrake brake,
             DecisionLog log) {
         this.liveness = liveness;
         this.agents = agents;
+        this.assessor = assessor;
         this.identities = identities;
         this.brake = brake;
         this.log = log;
@@ -75,18 +70,13 @@ public final class GroupProblemFinder {
      * explained get the liveness of their replicas.
      *
      * @param suspects all groups for which {@link #isWhole} is false
-     * @param logs that are damaged, or were lately
      */
-    GroupProblems find(ClusterMetadata state, List<BrokerGroup> suspects, List<LogView> logs, long nowMs) {
-        damaged = logs.stream()
-                .filter(view -> view.log().isDamaged())
-                .map(view -> new ReplicaKey(view.group(), view.id()))
-                .collect(Collectors.toSet());
+    GroupProblems find(ClusterMetadata state, List<BrokerGroup> suspects, long nowMs) {
         refreshCopies();
         Collection<BrokerGroup> all = suspects;
-        if (!damaged.isEmpty() || !copies.isEmpty()) {
+        if (!copies.isEmpty()) {
             all = new LinkedHashSet<>(suspects);
-            Stream.concat(damaged.stream(), copies.keySet().stream())
+            copies.keySet().stream()
                     .flatMap(key -> state.group(key.group()).stream())
                     .forEach(all::add);
         }
@@ -157,28 +147,42 @@ public final class GroupProblemFinder {
         return log.isLeading() ? liveness.view(group.key(), nowMs) : LivenessView.EMPTY;
     }
 
+    /** All problems of the assessed group, the worst first. */
+    List<Finding> findings(GroupAssessment assessment) {
+        return assessment.problems(
+                id -> copies.containsKey(new ReplicaKey(assessment.group().key(), id)));
+    }
+
     private Optional<GroupProblem> find(BrokerGroup group, long nowMs, LivenessView live) {
-        Optional<ElectionPause> pause = log.speculative().pauseOf(group);
-        Optional<GroupProblem> ofReplicas = worst(group)
-                .map(finding -> new GroupProblem(
-                        group,
-                        live,
-                        finding.reason,
-                        finding.replicas,
-                        sinceMs(group, finding.reason, nowMs),
-                        pause,
-                        Optional.empty()));
-        if (pause.isEmpty() && !group.hasOpenLoss()) {
-            return ofReplicas;
+        if (group.replicas().size() == 1 && copies.isEmpty() && isUneventful(group)) {
+            return Optional.of(new GroupProblem(
+                    group,
+                    live,
+                    Reason.ONE_REPLICA,
+                    List.of(),
+                    sinceMs(group, Reason.ONE_REPLICA, nowMs),
+                    Optional.empty(),
+                    Optional.empty(),
+                    GroupProblem.Copies.ONE));
         }
-        Reason reason = group.hasOpenLoss() ? Reason.MESSAGES_LOST : Reason.ELECTIONS_PAUSED;
-        if (ofReplicas.isPresent() && ofReplicas.get().reason().compareTo(reason) < 0) {
-            return ofReplicas;
-        }
-        List<BrokerId> holders = those(group, id -> group.losses().stream()
-                .anyMatch(loss -> loss.isOpen() && loss.replica().equals(id)));
-        return Optional.of(
-                new GroupProblem(group, live, reason, holders, sinceMs(group, reason, nowMs), pause, ofReplicas));
+        GroupAssessment assessment = assessor.assess(group);
+        BiFunction<Finding, Optional<GroupProblem>, GroupProblem> dated = (finding, hidden) -> new GroupProblem(
+                group,
+                live,
+                finding.reason(),
+                finding.replicas(),
+                sinceMs(group, finding.reason(), nowMs),
+                log.speculative().pauseOf(group),
+                hidden,
+                assessment.copies());
+        List<Finding> all = findings(assessment);
+        Optional<GroupProblem> ofReplicas = all.stream()
+                .filter(finding -> finding.reason().isOfReplicas())
+                .findFirst()
+                .map(finding -> dated.apply(finding, Optional.empty()));
+        return all.isEmpty() || all.get(0).reason().isOfReplicas()
+                ? ofReplicas
+                : Optional.of(dated.apply(all.get(0), ofReplicas));
     }
 
     private long sinceMs(BrokerGroup group, Reason reason, long nowMs) {
@@ -192,99 +196,36 @@ public final class GroupProblemFinder {
         return nowMs;
     }
 
-    private boolean isPaused(BrokerGroup group) {
-        return log.speculative().pauseOf(group).isPresent();
+    private List<BrokerId> unfitSlaves(BrokerGroup group) {
+        GroupAssessment assessment = assessor.assess(group);
+        return group.syncStateSet().members().stream()
+                .filter(id -> !group.isMaster(id) && assessment.isUnfitMember(id))
+                .toList();
     }
 
-    private Optional<Finding> worst(BrokerGroup group) {
-        if (isPaused(group)
-                && group.everElected()
-                && group.master().filter(id -> isAlive(group, id)).isEmpty()) {
-            return Optional.of(
-                    new Finding(Reason.FAILOVER_PAUSED, group.master().stream().toList()));
-        } else if (group.master().isEmpty()) {
-            return Optional.of(
-                    new Finding(group.everElected() ? Reason.NO_MASTER : Reason.FIRST_ELECTION_WAITS, List.of()));
-        } else if (!isAlive(group, group.master().get())) {
-            // If no replica can be elected, that is recorded when the lease is over.
-            return Optional.of(new Finding(Reason.ELECTION_WAITS, List.of()));
-        } else if (isMasterUnconfirmed(group)) {
-            return Optional.of(new Finding(
-                    Reason.MASTER_NOT_CONFIRMED, List.of(group.master().get())));
-        }
-        if (group.replicas().size() == 1 && damaged.isEmpty() && copies.isEmpty()) {
-            return Finding.ONE_REPLICA;
-        }
-        List<BrokerId> broken = those(group, id -> damaged.contains(new ReplicaKey(group.key(), id)));
-        if (!broken.isEmpty()) {
-            return Optional.of(new Finding(Reason.LOG_DAMAGED, broken));
-        }
-        List<BrokerId> dead = those(group, id -> !isAlive(group, id));
-        boolean succeeded = group.syncStateSet().members().stream()
-                .anyMatch(id -> !group.isMaster(id) && isAlive(group, id) && isFit(group, id));
-        List<BrokerId> others = those(group, id -> !group.isMaster(id) && !isLearner(group, id));
-        List<BrokerId> copied = those(group, id -> copies.containsKey(new ReplicaKey(group.key(), id)));
-        if (!succeeded && !others.isEmpty()) {
-            return Optional.of(new Finding(Reason.NO_OTHER_IN_SYNC, others));
-        } else if (!copied.isEmpty()) {
-            return Optional.of(new Finding(Reason.IDENTITY_CONFLICT, copied));
-        } else if (!succeeded) {
-            return Finding.ONE_REPLICA;
-        } else if (!dead.isEmpty()) {
-            return Optional.of(new Finding(Reason.REPLICA_DEAD, dead));
-        }
-        List<BrokerId> apart = those(group, id -> !group.syncStateSet().contains(id) && !isLearner(group, id));
-        if (!apart.isEmpty()) {
-            return Optional.of(new Finding(Reason.REPLICA_NOT_IN_SYNC, apart));
-        }
-        List<BrokerId> unfit = unfitSlaves(group);
-        return unfit.isEmpty() ? Optional.empty() : Optional.of(new Finding(Reason.REPLICA_UNFIT, unfit));
+    /** Whether the group needs no assessment unless a replica is copied. Nearly all groups are so, nearly always. */
+    boolean isWhole(BrokerGroup group) {
+        return group.replicas().size() > 1 && isUneventful(group);
     }
 
-    /** An unmodified broker does not report its role. But if its log has a newer epoch than the record, the record is outdated. */
-    private boolean isMasterUnconfirmed(BrokerGroup group) {
-        if (!log.isLeading()) {
+    /** A cheap filter, because assessing 100,000 groups each second would overload the loop. In doubt it returns false. */
+    private boolean isUneventful(BrokerGroup group) {
+        if (group.master().isEmpty()
+                || group.hasOpenLoss()
+                || log.speculative().pauseOf(group).isPresent()
+                || group.syncStateSet().members().size() < group.replicas().size()) {
             return false;
         }
-        Replica master = group.masterReplica().orElseThrow();
-        return master.agent()
-                ? agents.deniesWrites(new ReplicaKey(group.key(), master.id()), group.masterEpoch())
-                : liveness.epochOf(group.key(), master.id()) > group.masterEpoch();
-    }
-
-    private List<BrokerId> unfitSlaves(BrokerGroup group) {
-        return those(
-                group,
-                id -> !group.isMaster(id)
-                        && group.syncStateSet().contains(id)
-                        && isAlive(group, id)
-                        && !isFit(group, id));
-    }
-
-    /** Whether nothing can be wrong with the group but its logs, or a copy. Nearly all groups are so, nearly always. */
-    boolean isWhole(BrokerGroup group, boolean allAliveAndFit) {
-        return allAliveAndFit
-                && !group.hasOpenLoss()
-                && !isPaused(group)
-                && group.master().isPresent()
-                && group.replicas().size() > 1
-                && group.syncStateSet().members().size() == group.replicas().size()
-                && !isMasterUnconfirmed(group);
-    }
-
-    private static List<BrokerId> those(BrokerGroup group, Predicate<BrokerId> wanted) {
-        return group.replicas().keySet().stream().filter(wanted).toList();
-    }
-
-    private boolean isAlive(BrokerGroup group, BrokerId id) {
-        return !log.isLeading() || liveness.isAlive(group.key(), id);
-    }
-
-    private boolean isFit(BrokerGroup group, BrokerId id) {
-        return !log.isLeading() || liveness.canTakeOver(group, id);
-    }
-
-    private boolean isLearner(BrokerGroup group, BrokerId id) {
-        return liveness.fitnessOf(group.key(), id) == Fitness.LEARNER;
+        if (log.isLeading()) {
+            for (Replica replica : group.replicas().values()) {
+                if (replica.mark().hasRestarted()
+                        || !liveness.isAlive(group.key(), replica.id())
+                        || !liveness.reportsNothingUnusual(group, replica.id())
+                        || !agents.reportsNothingUnusual(group, replica.id())) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.decide.Candidates;
+import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.reports.ExplainedProblem.Kind;
 import io.mqcontroller.controller.reports.ExplainedProblem.Mentioned;
 import io.mqcontroller.controller.reports.ExplainedProblem.Step;
@@ -14,6 +15,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -64,13 +67,17 @@ final class ProblemWords {
     private Collection<BrokerId> mentioned() {
         return switch (problem.reason()) {
             case NO_MASTER ->
-                group.syncStateSet().members().isEmpty()
-                        ? group.replicas().keySet()
-                        : group.syncStateSet().members();
+                group.syncStateSet().members().isEmpty() ? group.replicas().keySet() : worthStarting();
             case ELECTION_WAITS -> group.master().stream().toList();
             case FIRST_ELECTION_WAITS -> group.replicas().keySet();
             default -> problem.replicas();
         };
+    }
+
+    private Collection<BrokerId> worthStarting() {
+        SortedSet<BrokerId> ids = new TreeSet<>(group.syncStateSet().members());
+        ids.addAll(new Candidates(group, problem.live()).stoppedWithEverything());
+        return ids;
     }
 
     private String text(Collection<BrokerId> mentioned) {
@@ -86,18 +93,25 @@ final class ProblemWords {
             case MASTER_NOT_CONFIRMED ->
                 "may not be accepting writes: its recorded master " + master()
                         + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
+            case TOO_FEW_IN_SYNC -> "accepts no writes: " + problem.copies().text() + states(mentioned);
+            case TOO_FEW_AFTER_FAILOVER ->
+                "accepts writes, but would reject them after a failover: fewer replicas than minInSyncReplicas would remain"
+                        + states(mentioned);
             case IDENTITY_CONFLICT ->
                 "accepts writes, but a second broker uses the identity of " + ids(mentioned) + " and is rejected";
-            case REPLICA_UNFIT ->
-                "accepts writes and can fail over, but " + idsAre(mentioned) + " unfit to become master";
+            case REPLICA_UNFIT -> worksBut() + idsAre(mentioned) + " unfit to become master";
             case FIRST_ELECTION_WAITS -> "has not had a master yet" + states(mentioned);
             case LOG_DAMAGED -> "has corrupt data in the commit log of " + ids(mentioned);
             case NO_OTHER_IN_SYNC ->
                 "accepts writes, but no replica could take over from master " + master() + states(mentioned);
             case ONE_REPLICA -> "accepts writes, but has only one replica, so it cannot fail over";
-            case REPLICA_DEAD -> "accepts writes and can fail over, but " + idsAre(mentioned) + " down";
-            case REPLICA_NOT_IN_SYNC -> "accepts writes and can fail over, but " + idsAre(mentioned) + " out of sync";
+            case REPLICA_DEAD -> worksBut() + idsAre(mentioned) + " down";
+            case REPLICA_NOT_IN_SYNC -> worksBut() + idsAre(mentioned) + " out of sync";
         };
+    }
+
+    private String worksBut() {
+        return problem.pause().isPresent() ? "accepts writes, but " : "accepts writes and can fail over, but ";
     }
 
     private String paused() {
@@ -228,6 +242,16 @@ final class ProblemWords {
                 startAgain(steps, dead);
                 remove(steps, dead);
             }
+            case TOO_FEW_IN_SYNC, TOO_FEW_AFTER_FAILOVER -> {
+                startAgain(steps, dead);
+                if (mentioned.isEmpty()) {
+                    steps.add(new Step(
+                            Kind.ADD_REPLICA,
+                            "Start another broker with the same brokerClusterName and brokerName, and an empty store.",
+                            "",
+                            ""));
+                }
+            }
             case ONE_REPLICA -> {
                 steps.add(new Step(
                         Kind.ADD_REPLICA,
@@ -276,10 +300,9 @@ final class ProblemWords {
 
     private void afterLossOfAll(List<Step> steps) {
         Candidates candidates = new Candidates(group, problem.live());
-        if (group.replicas().keySet().stream()
-                .anyMatch(id -> problem.live().of(id).mayBeMaster()
-                        && problem.live().of(id).maxOffset() >= 0
-                        && !candidates.isClean(id))) {
+        if (UncleanPolicy.leastLoss(group, problem.live())
+                .filter(id -> !candidates.isClean(id))
+                .isPresent()) {
             steps.add(new Step(
                     Kind.FORESEE_UNCLEAN_ELECTION,
                     "Check what an unclean election of this group would lose.",
@@ -304,6 +327,7 @@ final class ProblemWords {
         return switch (problem.reason()) {
             case NO_MASTER, ELECTION_WAITS, FIRST_ELECTION_WAITS -> "BrokerGroupWithoutMaster";
             case MASTER_NOT_CONFIRMED -> "MasterNotConfirmed";
+            case TOO_FEW_IN_SYNC, TOO_FEW_AFTER_FAILOVER -> "TooFewInSyncReplicas";
             case IDENTITY_CONFLICT -> "BrokerIdentityConflict";
             case MESSAGES_LOST -> "MessagesLost";
             case FAILOVER_PAUSED, ELECTIONS_PAUSED -> "ElectionsPaused";

@@ -78,19 +78,17 @@ public final class ViewBuilder {
                 withAgent,
                 mixed,
                 agentsView,
-                problems.find(metadata, suspects, agentsView.alarmingLogs(), nowMs));
+                problems.find(metadata, suspects, nowMs));
     }
 
     private void add(BrokerGroup group) {
         replicas += group.replicas().size();
         int agents = 0;
-        int aliveAndFit = 0;
         for (Replica replica : group.replicas().values()) {
             BrokerId id = replica.id();
             agents += replica.agent() ? 1 : 0;
             if (leading && liveness.isAlive(group.key(), id)) {
                 replicasAlive++;
-                aliveAndFit += liveness.canTakeOver(group, id) ? 1 : 0;
                 longestSilenceMs = Math.max(longestSilenceMs, liveness.silentMsOf(group.key(), id, nowMs));
             }
             if (leading && group.everElected() && !group.isMaster(id)) {
@@ -99,7 +97,7 @@ public final class ViewBuilder {
         }
         withAgent += agents;
         mixed += group.isMixed() ? 1 : 0;
-        if (!problems.isWhole(group, !leading || aliveAndFit == group.replicas().size())) {
+        if (!problems.isWhole(group)) {
             suspects.add(group);
         }
         if (group.master().isPresent()) {

@@ -21,7 +21,18 @@ public record GroupProblem(
         List<BrokerId> replicas,
         long sinceMs,
         Optional<ElectionPause> pause,
-        Optional<GroupProblem> hidden) {
+        Optional<GroupProblem> hidden,
+        Copies copies) {
+
+    /** Counts the replicas that store a write, and those that the master's {@code minInSyncReplicas} requires. */
+    public record Copies(int inSync, int required) {
+        public static final Copies ONE = new Copies(1, 1);
+
+        public String text() {
+            return inSync + " of " + required + " required replicas in sync";
+        }
+    }
+
     public GroupProblem {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(live, "live");
@@ -31,12 +42,12 @@ public record GroupProblem(
 
     /** The same problem, with the liveness of the group's replicas. */
     public GroupProblem with(LivenessView known) {
-        return new GroupProblem(group, known, reason, replicas, sinceMs, pause, hidden);
+        return new GroupProblem(group, known, reason, replicas, sinceMs, pause, hidden, copies);
     }
 
     /** The worst problem apart from losses and pauses. */
     public Optional<GroupProblem> ofReplicas() {
-        return reason == Reason.MESSAGES_LOST || reason == Reason.ELECTIONS_PAUSED ? hidden : Optional.of(this);
+        return reason.isOfReplicas() ? Optional.of(this) : hidden;
     }
 
     /** The reason of {@link #ofReplicas}. */
@@ -91,6 +102,8 @@ public record GroupProblem(
         ELECTION_WAITS(Effect.NO_WRITES),
         /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
         MASTER_NOT_CONFIRMED(Effect.NO_WRITES),
+        /** Its master rejects sends, because fewer replicas than {@code minInSyncReplicas} are in sync. */
+        TOO_FEW_IN_SYNC(Effect.NO_WRITES),
         /** It has an open loss of messages that may have been acknowledged. */
         MESSAGES_LOST(Effect.LOST_MESSAGES),
         /** It has never had a master. */
@@ -105,6 +118,8 @@ public record GroupProblem(
         ELECTIONS_PAUSED(Effect.NO_FAILOVER),
         /** It has a single replica. */
         ONE_REPLICA(Effect.NO_SUCCESSOR),
+        /** A slave could be elected, but would reject sends for its {@code minInSyncReplicas}. */
+        TOO_FEW_AFTER_FAILOVER(Effect.NO_SUCCESSOR),
         /** A replica is dead, and others could take over. */
         REPLICA_DEAD(Effect.NOT_WHOLE),
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
@@ -116,6 +131,11 @@ public record GroupProblem(
 
         Reason(Effect effect) {
             this.effect = effect;
+        }
+
+        /** Whether the reason describes the replicas, unlike a loss or a pause. */
+        public boolean isOfReplicas() {
+            return this != MESSAGES_LOST && this != ELECTIONS_PAUSED;
         }
 
         public Effect effect() {

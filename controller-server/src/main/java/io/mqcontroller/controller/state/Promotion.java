@@ -12,7 +12,8 @@ import java.util.TreeSet;
  * SyncStateSet from before that election still hold all that they held then.
  *
  * @param formerMembers of that set, without the winner
- * @param switchedFrom the previous master, if the winner was chosen by an operator or a switchover
+ * @param switchedFrom the previous master, if the winner was chosen by an operator or a switchover. In a group without a
+ *     master: the master that restarted during a pause of elections, and may return
  * @param groupIsEmpty the group's first master had an empty log, so every empty log is as good
  */
 public record Promotion(SortedSet<BrokerId> formerMembers, Optional<BrokerId> switchedFrom, boolean groupIsEmpty) {

@@ -13,6 +13,7 @@ import java.util.Objects;
  * @param silentMs time since its newest heartbeat, or -1 without one
  * @param fitness as master, as it reports it
  * @param waitLeftMs for how much longer an election waits for other members, if this replica may have lost the end of its log
+ * @param overdue whether it is about to count as dead: half of its timeout has passed in silence, or its connections have closed
  */
 public record ReplicaReport(
         boolean alive,
@@ -23,10 +24,11 @@ public record ReplicaReport(
         long silentMs,
         Fitness fitness,
         Candidacy candidacy,
-        long waitLeftMs) {
+        long waitLeftMs,
+        boolean overdue) {
     /** The report of a replica without a heartbeat. */
     public static final ReplicaReport NEVER_HEARD =
-            new ReplicaReport(false, -1, -1, -1, Integer.MAX_VALUE, -1, Fitness.FIT, Candidacy.UNKNOWN, 0);
+            new ReplicaReport(false, -1, -1, -1, Integer.MAX_VALUE, -1, Fitness.FIT, Candidacy.UNKNOWN, 0, false);
 
     public ReplicaReport {
         Objects.requireNonNull(fitness, "fitness");

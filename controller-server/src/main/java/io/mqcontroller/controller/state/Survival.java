@@ -32,8 +32,12 @@ public record Survival(Failure failure, List<Obstacle> obstacles) {
         ASYNC_REPLICATION(
                 Verdict.NO, "the master acknowledges before its slaves have a message", "allAckInSyncStateSet = true"),
         PARTIAL_ACK(
-                Verdict.UNKNOWN,
+                Verdict.NO,
                 "inSyncReplicas does not ensure that the next master has a message",
+                "allAckInSyncStateSet = true"),
+        ACK_BY_COUNT(
+                Verdict.UNKNOWN,
+                "inSyncReplicas covers all replicas only until another one connects",
                 "allAckInSyncStateSet = true"),
         ASYNC_FLUSH(Verdict.NO, "messages are acknowledged before they are on disk", "flushDiskType = SYNC_FLUSH"),
         UNCLEAN_ELECTIONS(

@@ -35,21 +35,24 @@ final class DrainForecast {
     private void add(GroupDetails group, ReplicaDetails replica) {
         String name = "broker " + replica.getBrokerId() + " of " + Groups.name(group.getGroup());
         boolean master = replica.getBrokerId() == group.getMaster();
-        List<Long> heirs = GroupReports.heirs(group).stream()
-                .filter(meant.negate())
+        List<Long> heirs = new ArrayList<>(group.getAssessment().getSuccessorsList());
+        group.getReplicasList().stream()
+                .filter(meant)
                 .map(ReplicaDetails::getBrokerId)
-                .toList();
-        possible &= !master || replica.getAgent() && !heirs.isEmpty();
-        report.line("would be drained: " + name + (master ? effect(replica, heirs) : ""));
+                .forEach(heirs::remove);
+        possible &= !master || !heirs.isEmpty();
+        report.line("would be drained: " + name + (master ? effect(group, replica, heirs) : ""));
         replicas.add(Report.object("replica", name, "master", master, "couldTakeOver", heirs));
     }
 
-    private static String effect(ReplicaDetails master, List<Long> heirs) {
+    private String effect(GroupDetails group, ReplicaDetails master, List<Long> heirs) {
         if (!master.getAgent()) {
             return "; it is master, and cannot switch over without the agent";
         }
+        String obstacles = Groups.switchoverObstacles(group, meant.negate());
         return heirs.isEmpty()
                 ? "; it is master, and no other replica can take over now"
+                        + (obstacles.isEmpty() ? "" : ": " + obstacles)
                 : "; it is master, and could switch over to " + heirs;
     }
 }

@@ -3,14 +3,18 @@ package io.mqcontroller.mqctl.group;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectMasterReply;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
+import io.mqcontroller.proto.controller.ElectionForecast;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -56,7 +60,7 @@ final class ElectCommand extends SessionCommand {
                             + " --to, and add --yes to confirm");
         }
         Controllers controllers = session().controllers();
-        GroupDetails before = Groups.named(controllers, name);
+        GroupDetails before = assessed(controllers, mayLose || allowUnclean);
         if (allowUnclean) {
             prepareUnclean(before);
         }
@@ -104,19 +108,22 @@ final class ElectCommand extends SessionCommand {
                             + " is alive, so the group needs no unclean election; \"mqctl group switchover\" moves a master");
         }
         if (target == 0) {
-            target = Successors.forUncleanElection(group)
-                    .orElseThrow(() -> new CallException(
-                            ExitCode.PRECONDITION,
-                            "no live replica of " + Groups.name(group.getGroup())
-                                    + " can become master; start one of its brokers"))
-                    .getBrokerId();
+            target = group.getAssessment().getUncleanSuccessor();
+        }
+        if (target == 0) {
+            throw new CallException(
+                    ExitCode.PRECONDITION,
+                    "no live replica of " + Groups.name(group.getGroup()) + " can become master; "
+                            + startFirst(group).orElse("start one of its brokers"));
         }
         mayLose = true;
         if (!yes && !dryRun) {
             throw new CallException(
                     ExitCode.USAGE,
-                    "--unclean loses the acknowledged messages that replica " + target
-                            + " lacks; add --yes to confirm, or --dry-run to see the loss");
+                    "--unclean loses the acknowledged messages that replica " + target + " lacks; "
+                            + startFirst(group)
+                                    .map(advice -> advice + "; otherwise ")
+                                    .orElse("") + "add --yes to confirm, or --dry-run to see the loss");
         }
     }
 
@@ -136,41 +143,52 @@ final class ElectCommand extends SessionCommand {
                         + masterEpoch);
     }
 
-    /** Whether electing the target may lose messages; throws if it could not be elected. */
-    private boolean loses(GroupDetails group, boolean replaces) throws CallException {
-        ReplicaDetails replica = group.getReplicasList().stream()
-                .filter(one -> one.getBrokerId() == target)
-                .findFirst()
-                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, target)));
-        if (replica.getDrained() && target != group.getMaster()) {
-            throw new CallException(ExitCode.PRECONDITION, "replica " + target + " is being drained; undrain it first");
+    private GroupDetails assessed(Controllers controllers, boolean allowLoss) throws CallException {
+        return Groups.named(
+                controllers,
+                name,
+                AssessmentOptions.newBuilder().setMayLose(allowLoss).build());
+    }
+
+    /** The leader's forecast of this election; throws if the leader would reject it. */
+    private ElectionForecast forecast(GroupDetails group) throws CallException {
+        ElectionForecast forecast = target == 0
+                ? group.getAssessment().getOpenElection()
+                : Groups.eligibility(group, target).getElection();
+        String obstacle = forecast.getObstacle();
+        if (obstacle.isEmpty()) {
+            return forecast;
         }
-        boolean unclean = !replaces && Successors.isUnclean(replica);
-        if (!replica.getNotElectable().isEmpty() && !(mayLose && unclean)) {
-            throw new CallException(
-                    ExitCode.PRECONDITION,
-                    "replica " + target + " cannot become master: " + replica.getNotElectable()
-                            + (unclean ? "; --may-lose --yes allows the loss" : ""));
-        }
-        if (replaces && replica.getLacksBacklog() && !mayLose) {
-            throw new CallException(ExitCode.PRECONDITION, GroupReports.lacksBacklog(replica));
-        }
-        // With enableElectUncleanMaster, the leader reports such a replica as electable.
-        boolean outsideSet =
-                group.getEverElected() && !group.getSyncStateSetList().contains(target);
-        return unclean || outsideSet || target != group.getMaster() && replica.getLacksBacklog();
+        boolean allowable = target != 0
+                && !mayLose
+                && !GroupReports.hasLiveMaster(group)
+                && Groups.eligibility(assessed(session().controllers(), true), target)
+                        .getElection()
+                        .getObstacle()
+                        .isEmpty();
+        throw new CallException(
+                ExitCode.PRECONDITION, obstacle + (allowable ? "; --may-lose --yes allows the loss" : ""));
+    }
+
+    /** Names the stopped replicas that could make the loss unnecessary. */
+    private static Optional<String> startFirst(GroupDetails group) {
+        String where = group.getReplicasList().stream()
+                .filter(replica ->
+                        group.getAssessment().getStoppedWithEverythingList().contains(replica.getBrokerId()))
+                .map(replica -> "replica " + replica.getBrokerId() + " at " + replica.getAddress())
+                .collect(Collectors.joining(" or "));
+        return where.isEmpty()
+                ? Optional.empty()
+                : Optional.of("first try to start " + where + ", which had all messages by the last heartbeats");
     }
 
     private int foresee(GroupDetails group, boolean replaces) throws CallException {
-        if (target == 0 && !group.getTrouble().isEmpty()) {
-            throw new CallException(ExitCode.PRECONDITION, group.getTrouble());
-        }
-        boolean loses = target != 0 && loses(group, replaces);
-        String effect = "a live master would keep its role";
-        if (target != 0) {
-            effect = target == group.getMaster()
-                    ? "replica " + target + " is already master"
-                    : "replica " + target + " would become master";
+        ElectionForecast forecast = forecast(group);
+        boolean loses = forecast.getLoses();
+        long winner = forecast.getWinner();
+        String effect = "replica " + winner + " would become master";
+        if (winner == group.getMaster()) {
+            effect = target == 0 ? "a live master would keep its role" : "replica " + target + " is already master";
         }
         Report report = new Report("ElectionForeseen")
                 .field("possible", true)
@@ -181,8 +199,12 @@ final class ElectCommand extends SessionCommand {
                         "mayLoseMessages",
                         loses || replaces && !whatIsLost(group).isEmpty())
                 .line("possible: " + effect);
+        if (loses && !replaces) {
+            report.field("startFirst", group.getAssessment().getStoppedWithEverythingList());
+            startFirst(group).ifPresent(advice -> report.line(advice, Tone.WARNING));
+        }
         if (loses) {
-            report.line("the messages that replica " + target + " lacks would be lost", Tone.BAD);
+            report.line("the messages that replica " + winner + " lacks would be lost", Tone.BAD);
         }
         if (replaces && group.getLeaseLeftMs() > 0) {
             report.line(
@@ -194,7 +216,7 @@ final class ElectCommand extends SessionCommand {
         if (target != 0 && !group.getEverElected()) {
             FirstElectionForecast.addTo(report, group, target);
         } else if (loses && !replaces) {
-            LossForecast.addTo(report, group, target);
+            LossForecast.addTo(report, group, winner);
         }
         session().print(report);
         return ExitCode.OK.number();

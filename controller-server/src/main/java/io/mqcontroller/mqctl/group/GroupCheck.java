@@ -25,7 +25,11 @@ public record GroupCheck(Duration maxAge, long maxBehind) {
         List<String> troubles = new ArrayList<>();
         switch (GroupReports.stateOf(group)) {
             case NEW -> troubles.add("the group has not elected its first master yet");
-            case NO_MASTER -> troubles.add("the group has no live master");
+            case NO_MASTER ->
+                troubles.add(
+                        GroupReports.hasLiveMaster(group)
+                                ? GroupReports.replicaProblem(group).getText()
+                                : "the group has no live master");
             default -> {
                 // Its replicas tell.
             }
@@ -33,6 +37,13 @@ public record GroupCheck(Duration maxAge, long maxBehind) {
         if (!group.getTrouble().isEmpty()) {
             troubles.add(group.getTrouble());
         }
+        troubles.addAll(troublesOfReplicas(group, selected));
+        return troubles;
+    }
+
+    /** Returns what is wrong with the selected replicas. */
+    public List<String> troublesOfReplicas(GroupDetails group, Predicate<ReplicaDetails> selected) {
+        List<String> troubles = new ArrayList<>();
         for (ReplicaDetails replica : group.getReplicasList()) {
             String trouble = troubleOf(group, replica);
             if (selected.test(replica) && !trouble.isEmpty()) {

@@ -19,16 +19,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Renders broker groups as tables, lines and fields. */
 public final class GroupReports {
+    /** The problems that say nothing against a replica. */
+    private static final Set<String> NOT_DEGRADING = Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "ONE_REPLICA");
+
     private GroupReports() {}
 
     /** The state of a group in one word. */
     public enum State {
         OK(Tone.GOOD),
-        /** It takes writes, but a replica is dead, unfit, copied or not in the SyncStateSet. */
+        /** It takes writes, but a replica is missing, dead, unfit, corrupt, copied or not in the SyncStateSet. */
         DEGRADED(Tone.WARNING),
         /** It waits for its first election. */
         NEW(Tone.WARNING),
@@ -51,28 +55,23 @@ public final class GroupReports {
     }
 
     public static State stateOf(GroupDetails group) {
-        Optional<ReplicaDetails> master = masterOf(group);
-        if (master.isEmpty() || !master.get().getAlive()) {
+        if (!group.getAssessment().getAcceptsWrites()) {
             return group.getEverElected() ? State.NO_MASTER : State.NEW;
         }
-        if (replicaProblem(group).getCode().equals("MASTER_NOT_CONFIRMED")) {
-            return State.NO_MASTER;
-        }
-        boolean whole = group.getReplicasList().stream()
-                .allMatch(replica -> replica.getAlive()
-                        && replica.getRejectedCopiesCount() == 0
-                        && (replica.getLearner() || replica.getUnfit().isEmpty())
-                        && (replica.getLearner() || group.getSyncStateSetList().contains(replica.getBrokerId())));
-        return whole && !lacksSuccessor(group) ? State.OK : State.DEGRADED;
+        return NOT_DEGRADING.containsAll(group.getAssessment().getProblemsList()) ? State.OK : State.DEGRADED;
+    }
+
+    static boolean hasLiveMaster(GroupDetails group) {
+        return masterOf(group).filter(ReplicaDetails::getAlive).isPresent();
     }
 
     /** Whether the leader finds no slave that is alive, in sync and fit. */
     static boolean lacksSuccessor(GroupDetails group) {
-        return replicaProblem(group).getCode().equals("NO_OTHER_IN_SYNC");
+        return group.getAssessment().getProblemsList().contains("NO_OTHER_IN_SYNC");
     }
 
     /** The worst problem apart from losses and pauses. Older leaders know neither, and report only one problem. */
-    private static GroupProblem replicaProblem(GroupDetails group) {
+    static GroupProblem replicaProblem(GroupDetails group) {
         return group.hasReplicaProblem() ? group.getReplicaProblem() : group.getProblem();
     }
 
@@ -91,23 +90,6 @@ public final class GroupReports {
     public static String machineOf(ReplicaDetails replica) {
         String address = replica.getAddress();
         return address.substring(0, Math.max(0, address.lastIndexOf(':')));
-    }
-
-    /** Who could take over from the master by a planned switch-over, were it ordered now. */
-    static List<ReplicaDetails> heirs(GroupDetails group) {
-        return group.getReplicasList().stream()
-                .filter(replica -> replica.getBrokerId() != group.getMaster()
-                        && replica.getAlive()
-                        && !replica.getDrained()
-                        && !replica.getLacksBacklog()
-                        && replica.getNotElectable().isEmpty()
-                        && group.getSyncStateSetList().contains(replica.getBrokerId()))
-                .toList();
-    }
-
-    /** The refusal of a planned change to this replica, as the leader would give it. */
-    static String lacksBacklog(ReplicaDetails replica) {
-        return "LACKS_BACKLOG: " + missingBeginning(replica) + "; --may-lose --yes allows the loss";
     }
 
     static String missingBeginning(ReplicaDetails replica) {
@@ -153,6 +135,9 @@ public final class GroupReports {
     /** The state describes the replicas, but people must not read "ok" beside an open loss. */
     private static Cell stateCell(GroupDetails group) {
         State state = stateOf(group);
+        if (state == State.NO_MASTER && hasLiveMaster(group)) {
+            return new Cell("no writes", state.text(), Tone.BAD);
+        }
         return state == State.OK && Loss.recordedIn(group).stream().anyMatch(Loss::isOpen)
                 ? new Cell("lost messages", state.text(), Tone.BAD)
                 : state.cell();
@@ -408,7 +393,13 @@ public final class GroupReports {
                 "survives",
                 group.getSurvivesList().stream().map(DurabilityReports::fields).toList(),
                 "flapping",
-                group.hasFlapping() ? fields(group.getFlapping()) : null);
+                group.hasFlapping() ? fields(group.getFlapping()) : null,
+                "acceptsWrites",
+                group.getAssessment().getAcceptsWrites(),
+                "problems",
+                List.copyOf(group.getAssessment().getProblemsList()),
+                "successors",
+                group.getAssessment().getSuccessorsList());
     }
 
     private static Object fields(Flapping flapping) {

@@ -1,16 +1,20 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.Eligibility;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Client for the leader's reports on broker groups. */
@@ -28,10 +32,16 @@ public final class Groups {
      * @throws CallException if there is none, or if it could be several
      */
     public static GroupDetails named(Controllers controllers, String name) throws CallException {
+        return named(controllers, name, AssessmentOptions.getDefaultInstance());
+    }
+
+    /** The named group, assessed for a switchover or an election with these options. */
+    static GroupDetails named(Controllers controllers, String name, AssessmentOptions options) throws CallException {
         int slash = name.indexOf('/');
         List<GroupDetails> found = ask(
                 controllers,
                 GroupsRequest.newBuilder()
+                        .setOptions(options)
                         .setCluster(name.substring(0, Math.max(slash, 0)))
                         .setBrokerName(name.substring(slash + 1)));
         if (found.isEmpty()) {
@@ -52,6 +62,24 @@ public final class Groups {
         return group.getCluster() + "/" + group.getBrokerName();
     }
 
+    static Eligibility eligibility(GroupDetails group, long id) throws CallException {
+        if (!group.getAssessment().containsReplicas(id)) {
+            throw new CallException(ExitCode.PRECONDITION, unknownReplica(group, id));
+        }
+        return group.getAssessment().getReplicasOrThrow(id);
+    }
+
+    /** The leader's reasons for rejecting a switchover to the selected slaves. */
+    static String switchoverObstacles(GroupDetails group, Predicate<ReplicaDetails> selected) {
+        return group.getReplicasList().stream()
+                .filter(selected.and(replica -> replica.getBrokerId() != group.getMaster()))
+                .map(replica -> group.getAssessment()
+                        .getReplicasOrThrow(replica.getBrokerId())
+                        .getSwitchoverObstacle())
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
     static String unknownReplica(GroupDetails group, long id) {
         String name = name(group.getGroup());
         return "replica " + id + " is not registered; \"mqctl group describe " + name + "\" lists the replicas";
@@ -65,7 +93,7 @@ public final class Groups {
                             .setOperator(OperatorRequest.newBuilder().setGroups(request)))
                     .getOperator()
                     .getGroups();
-            all.addAll(page.getGroupsList());
+            page.getGroupsList().forEach(group -> all.add(OlderLeaders.assessed(group, request.getOptions())));
             if (!page.getMore()) {
                 return all;
             }

@@ -54,7 +54,8 @@ final class MasterBalance {
     }
 
     private static List<Broker> others(GroupDetails group, ZonesOfMachines zones) {
-        return GroupReports.heirs(group).stream()
+        return group.getReplicasList().stream()
+                .filter(replica -> group.getAssessment().getSuccessorsList().contains(replica.getBrokerId()))
                 // An unmodified master could not switch over again without a loss.
                 .filter(ReplicaDetails::getAgent)
                 .map(replica -> new Broker(replica.getBrokerId(), zones.placeOf(replica)))

@@ -4,6 +4,7 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupView;
@@ -14,9 +15,6 @@ import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +32,6 @@ final class SwitchOverCommand extends SessionCommand {
     /** In which an order reaches the master, and the outcome comes back. */
     private static final Duration ON_THE_WAY = Duration.ofSeconds(2);
 
-    private static final long MAX_LAG_BYTES = 16 << 20;
     private static final String NEEDS_AGENT = "NEEDS_AGENT";
 
     @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
@@ -79,7 +76,13 @@ final class SwitchOverCommand extends SessionCommand {
         if (mayLose && !yes && !dryRun) {
             throw new CallException(ExitCode.USAGE, "--may-lose can lose acknowledged messages; add --yes to confirm");
         }
-        GroupDetails group = Groups.named(session().controllers(), name);
+        GroupDetails group = Groups.named(
+                session().controllers(),
+                name,
+                AssessmentOptions.newBuilder()
+                        .setMaxLagBytes(maxLagBytes)
+                        .setMayLose(mayLose)
+                        .build());
         target = to == null ? bestSlave(group) : to;
         if (dryRun) {
             session().print(foresee(group));
@@ -103,19 +106,15 @@ final class SwitchOverCommand extends SessionCommand {
     }
 
     private long bestSlave(GroupDetails group) throws CallException {
-        Set<String> obstacles = new LinkedHashSet<>();
-        for (ReplicaDetails slave : Successors.forSwitchover(group)) {
-            Optional<String> obstacle = obstacle(group, slave);
-            if (obstacle.isEmpty()) {
-                return slave.getBrokerId();
-            }
-            obstacles.add(obstacle.get());
+        if (group.getAssessment().getSuccessorsCount() > 0) {
+            return group.getAssessment().getSuccessors(0);
         }
-        throw new CallException(
+        String obstacles = Groups.switchoverObstacles(group, replica -> true);
+        throw refused(new CallException(
                 ExitCode.PRECONDITION,
                 obstacles.isEmpty()
                         ? Groups.name(group.getGroup()) + " has no slave; add a replica first"
-                        : String.join("; ", obstacles));
+                        : obstacles));
     }
 
     /** The leader does not know what is typed here. */
@@ -148,11 +147,9 @@ final class SwitchOverCommand extends SessionCommand {
                 .filter(one -> one.getBrokerId() == target)
                 .findFirst()
                 .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, target)));
-        if (target != group.getMaster()) {
-            Optional<String> obstacle = obstacle(group, replica);
-            if (obstacle.isPresent()) {
-                throw new CallException(ExitCode.PRECONDITION, obstacle.get());
-            }
+        String obstacle = Groups.eligibility(group, target).getSwitchoverObstacle();
+        if (!obstacle.isEmpty()) {
+            throw refused(new CallException(ExitCode.PRECONDITION, obstacle));
         }
         return new Report("SwitchOverForeseen").field("possible", true).line("possible: " + effect(group, replica));
     }
@@ -167,35 +164,6 @@ final class SwitchOverCommand extends SessionCommand {
         return "writes would pause until replica " + target + " has caught up; it lags by "
                 + Plural.count(replica.getLagBytes(), "byte")
                 + (replica.getLacksBacklog() ? "; " + GroupReports.missingBeginning(replica) : "");
-    }
-
-    /** What the leader would answer, as far as that can be known from here. */
-    private Optional<String> obstacle(GroupDetails group, ReplicaDetails replica) {
-        String who = "replica " + replica.getBrokerId();
-        if (GroupReports.masterOf(group).isEmpty()) {
-            return Optional.of("NO_MASTER: the group has no master to switch over from; use \"mqctl group elect\"");
-        } else if (!group.getSyncStateSetList().contains(replica.getBrokerId())) {
-            return Optional.of("NOT_IN_SYNC: " + who + " is not in the SyncStateSet " + group.getSyncStateSetList());
-        } else if (!replica.getNotElectable().isEmpty()
-                && !replica.getNotElectableReason().getCode().equals("DRAINED")) {
-            return Optional.of("NOT_ELIGIBLE: " + who + ": " + replica.getNotElectable());
-        } else if (replica.getDrained()) {
-            return Optional.of("DRAINED: " + who + " is being drained; undrain it first");
-        } else if (replica.getLacksBacklog() && !mayLose) {
-            return Optional.of(GroupReports.lacksBacklog(replica));
-        } else if (!hasAgent(group)) {
-            return mayLose
-                    ? Optional.empty()
-                    : Optional.of(NEEDS_AGENT + ": the master runs without the agent; with --may-lose, " + who
-                            + " is elected immediately, and messages that only the master has are lost");
-        } else if (!replica.getLagKnown() || !replica.getConnectedToMaster()) {
-            return Optional.of("NOT_CONNECTED: " + who + " is not replicating from the master");
-        }
-        long allowed = maxLagBytes == 0 ? MAX_LAG_BYTES : maxLagBytes;
-        return replica.getLagBytes() > allowed
-                ? Optional.of("TOO_FAR_BEHIND: " + who + " lags by " + replica.getLagBytes()
-                        + " bytes, but --max-lag is " + allowed)
-                : Optional.empty();
     }
 
     private static boolean hasAgent(GroupDetails group) {

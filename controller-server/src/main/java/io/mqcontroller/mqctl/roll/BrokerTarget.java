@@ -162,8 +162,19 @@ final class BrokerTarget implements RollTarget {
     public Optional<String> checkOthers() throws CallException {
         return groups().stream()
                 .filter(group -> remaining(group) > 0)
-                .flatMap(group -> troubles(group, replica -> !includes(group, replica)))
+                .flatMap(this::troublesOfOthers)
                 .findFirst();
+    }
+
+    /** A group whose downtime was allowed rejects writes while this target is down, which must not stop a resumed roll. */
+    private Stream<String> troublesOfOthers(GroupDetails group) {
+        Predicate<ReplicaDetails> others = replica -> !includes(group, replica);
+        if (remaining(group) < required(group)
+                && group.getAssessment().getProblemsList().contains("TOO_FEW_IN_SYNC")) {
+            return GroupCheck.DEFAULT.troublesOfReplicas(group, others).stream()
+                    .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);
+        }
+        return troubles(group, others);
     }
 
     @Override

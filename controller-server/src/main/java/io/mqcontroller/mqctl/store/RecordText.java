@@ -45,7 +45,10 @@ final class RecordText {
                     + r.mark().durableOffset();
         } else if (record instanceof MetadataRecord.PromotionChanged r) {
             return r.promotion()
-                    .map(open -> "former members " + text(open.formerMembers()) + " stay electable")
+                    .map(open -> open.formerMembers().isEmpty()
+                                    && open.switchedFrom().isPresent()
+                            ? "replica " + open.switchedFrom().get() + " may return as master"
+                            : "former members " + text(open.formerMembers()) + " stay electable")
                     .orElse("the master may accept writes");
         } else if (record instanceof MetadataRecord.LossesChanged r) {
             return r.losses().isEmpty()

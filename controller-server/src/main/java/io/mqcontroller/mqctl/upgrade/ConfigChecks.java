@@ -109,9 +109,18 @@ final class ConfigChecks {
     }
 
     private void waysOfWriting(Properties values, boolean sync) {
-        boolean waits = Boolean.parseBoolean(BrokerFacts.valueIn(values, "allAckInSyncStateSet"))
-                || BrokerFacts.valueIn(values, "inSyncReplicas").matches("[2-9]|[1-9][0-9]+");
-        if (sync && !waits) {
+        if (Boolean.parseBoolean(BrokerFacts.valueIn(values, "allAckInSyncStateSet"))) {
+            return;
+        }
+        String copies = BrokerFacts.valueIn(values, "inSyncReplicas");
+        if (copies.matches("[2-9]|[1-9][0-9]+")) {
+            findings.add(Finding.toDo(
+                    about,
+                    "inSyncReplicas=" + copies
+                            + " without all-ack is unsafe in controller mode: with more replicas than that,"
+                            + " a slave that lacks acknowledged messages can be elected",
+                    "set allAckInSyncStateSet=true"));
+        } else if (sync) {
             findings.add(Finding.toDo(
                     about,
                     "SYNC_MASTER has no effect in controller mode: writes would be acknowledged before a slave has them",

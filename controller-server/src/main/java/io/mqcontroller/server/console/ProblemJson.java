@@ -44,6 +44,7 @@ final class ProblemJson {
         json.writeStringField("code", noted.reason().name());
         json.writeStringField("severity", noted.severity().code());
         json.writeNumberField("since", noted.sinceWallMs());
+        json.writeStringField("effect", noted.reason().effect().name());
         json.writeEndObject();
     }
 

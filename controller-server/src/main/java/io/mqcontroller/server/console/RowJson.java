@@ -99,6 +99,15 @@ final class RowJson {
         if (life.lagBytes() < 0) {
             json.writeBooleanField("lagUnknown", true);
         }
+        if (life.takeover().noFailover()) {
+            json.writeBooleanField("noFailover", true);
+        }
+        if (life.takeover().noSwitchover()) {
+            json.writeBooleanField("noSwitchover", true);
+        }
+        if (life.takeover().minInSyncReplicas() > 1) {
+            json.writeNumberField("minInSyncReplicas", life.takeover().minInSyncReplicas());
+        }
         if (!life.zone().isEmpty()) {
             json.writeStringField("zone", life.zone());
         }

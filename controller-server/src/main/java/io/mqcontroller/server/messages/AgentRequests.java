@@ -242,12 +242,11 @@ public final class AgentRequests {
             throw new BadRequestException(
                     "limit_ms must be 1 to " + MAX_SWITCH_OVER_LIMIT_MS + ", or 0 for " + SwitchOver.DEFAULT_LIMIT_MS);
         }
-        long maxLag = request.getMaxLagBytes() == 0 ? SwitchOver.DEFAULT_MAX_LAG_BYTES : request.getMaxLagBytes();
         return new SwitchOver(
                 groupRef(request.getGroup()),
                 id("to", request.getTo()),
                 limitMs,
-                maxLag < 0 ? Long.MAX_VALUE : maxLag,
+                AssessmentMessages.maxLagBytes(request.getMaxLagBytes()),
                 request.getMayLose());
     }
 

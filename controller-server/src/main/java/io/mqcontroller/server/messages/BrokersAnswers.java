@@ -46,7 +46,10 @@ public final class BrokersAnswers {
                     .setAlive(life.alive())
                     .setLagMs(life.lagMs())
                     .setLagBytes(life.lagBytes())
-                    .setZone(life.zone()));
+                    .setZone(life.zone())
+                    .setNoFailover(life.takeover().noFailover())
+                    .setNoSwitchover(life.takeover().noSwitchover())
+                    .setMinInSyncReplicas(life.takeover().minInSyncReplicas()));
         }
         if (problem != null) {
             message.setProblem(problem.reason().name()).setSinceWallMs(problem.sinceWallMs());
@@ -66,7 +69,15 @@ public final class BrokersAnswers {
             group.getBrokersList()
                     .forEach(broker -> its.put(
                             new BrokerId(broker.getBrokerId()),
-                            new Life(broker.getAlive(), broker.getLagMs(), broker.getLagBytes(), broker.getZone())));
+                            new Life(
+                                    broker.getAlive(),
+                                    broker.getLagMs(),
+                                    broker.getLagBytes(),
+                                    broker.getZone(),
+                                    new GroupsOverview.Takeover(
+                                            broker.getNoFailover(),
+                                            broker.getNoSwitchover(),
+                                            Math.max(1, broker.getMinInSyncReplicas())))));
             lives.put(key, its);
             if (!group.getProblem().isEmpty()) {
                 problems.put(key, new Noted(Reason.valueOf(group.getProblem()), group.getSinceWallMs()));

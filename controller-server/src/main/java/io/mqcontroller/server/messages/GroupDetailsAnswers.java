@@ -55,6 +55,7 @@ public final class GroupDetailsAnswers {
         group.syncStateSet().members().forEach(id -> message.addSyncStateSet(id.value()));
         details.replicas().forEach(replica -> message.addReplicas(of(replica)));
         group.losses().forEach(loss -> message.addLosses(DurabilityMessages.of(loss)));
+        details.verdicts().map(AssessmentMessages::of).ifPresent(message::setAssessment);
         details.pause().map(DurabilityMessages::of).ifPresent(message::setPause);
         details.survives().forEach(survival -> message.addSurvives(DurabilityMessages.of(survival)));
         if (details.flapping().elections() > 0) {

@@ -32,6 +32,7 @@ import io.mqcontroller.server.members.ControllerMembership;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.SnapshotRequests;
 import io.mqcontroller.server.messages.AgentRequests;
+import io.mqcontroller.server.messages.AssessmentMessages;
 import io.mqcontroller.server.messages.BrokersAnswers;
 import io.mqcontroller.server.messages.DurabilityMessages;
 import io.mqcontroller.server.messages.EventAnswers;
@@ -265,7 +266,12 @@ public final class OperatorRequests {
     private static GroupQuery query(GroupsRequest request, AgentRequests requests) throws BadRequestException {
         Optional<GroupKey> after =
                 request.hasAfter() ? Optional.of(requests.group(request.getAfter())) : Optional.empty();
-        return new GroupQuery(request.getCluster(), request.getBrokerName(), after, request.getLimit());
+        return new GroupQuery(
+                request.getCluster(),
+                request.getBrokerName(),
+                after,
+                request.getLimit(),
+                AssessmentMessages.read(request.getOptions()));
     }
 
     private static ServerFrame.Builder answer(OperatorReply.Builder reply) {

@@ -17,6 +17,7 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,31 @@ final class Agents {
 
         Agent(Broker broker) {
             this.broker = broker;
+        }
+
+        /** Reports these settings and slaves from now on. */
+        void report(int minInSyncReplicas, int inSyncReplicas, List<AgentStatus.Slave> slaves) {
+            Durability settings = new Durability(
+                    rule == AckRule.ALL_IN_SYNC,
+                    true,
+                    minInSyncReplicas,
+                    inSyncReplicas,
+                    false,
+                    72,
+                    "safe",
+                    false,
+                    false,
+                    List.of());
+            status = new AgentStatus(
+                    0,
+                    0,
+                    slaves,
+                    "",
+                    Optional.empty(),
+                    "",
+                    BrokerRelease.UNKNOWN,
+                    Optional.empty(),
+                    Optional.of(settings));
         }
 
         BrokerId id() {

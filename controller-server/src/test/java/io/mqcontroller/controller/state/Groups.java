@@ -81,7 +81,7 @@ public final class Groups {
     }
 
     public static ReplicaReport report(int epoch, long maxOffset, int priority) {
-        return new ReplicaReport(true, epoch, epoch, maxOffset, priority, 0, Fitness.FIT, Candidacy.UNKNOWN, 0);
+        return new ReplicaReport(true, epoch, epoch, maxOffset, priority, 0, Fitness.FIT, Candidacy.UNKNOWN, 0, false);
     }
 
     /** {@code live} with one more report. */

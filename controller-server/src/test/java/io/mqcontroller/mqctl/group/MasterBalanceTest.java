@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.mqctl.group.MasterBalance.Move;
+import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.ReplicaDetails;
@@ -34,7 +35,8 @@ class MasterBalanceTest {
                             .setZone(replica.substring(0, Math.max(0, slash)))
                             .setAddress(replica.substring(slash + 1) + ":10911")
                             .setAgent(true)
-                            .setAlive(true));
+                            .setAlive(true)
+                            .setConnectedToMaster(true));
         }
         return group;
     }
@@ -49,16 +51,21 @@ class MasterBalanceTest {
         groups.add(group.build());
     }
 
+    private MasterBalance balance() {
+        return new MasterBalance(groups.stream()
+                .map(group -> OlderLeaders.assessed(group, AssessmentOptions.getDefaultInstance()))
+                .toList());
+    }
+
     private List<String> plan() {
-        return new MasterBalance(groups)
-                .plan().stream()
-                        .map(move -> move.group().getBrokerName() + " -> "
-                                + move.to().place().machine())
-                        .toList();
+        return balance().plan().stream()
+                .map(move -> move.group().getBrokerName() + " -> "
+                        + move.to().place().machine())
+                .toList();
     }
 
     private List<Integer> mastersAfterwards() {
-        MasterBalance balance = new MasterBalance(groups);
+        MasterBalance balance = balance();
         balance.plan().forEach(balance::apply);
         return List.copyOf(balance.masters().values());
     }
@@ -133,7 +140,7 @@ class MasterBalanceTest {
                 int first = random.nextInt(machines);
                 add("m" + first, "m" + (first + 1 + random.nextInt(machines - 1)) % machines);
             }
-            MasterBalance balance = new MasterBalance(groups);
+            MasterBalance balance = balance();
             List<Move> plan = balance.plan();
             plan.forEach(balance::apply);
             assertEquals(leastUnevenness(), unevenness(balance), "round " + round);
@@ -181,8 +188,7 @@ class MasterBalanceTest {
     void aGroupWithoutMasterIsNoBurden() {
         groups.add(group("m1", "m2").clearMaster().build());
         assertEquals(List.of(), plan());
-        assertEquals(
-                List.of(0, 0), List.copyOf(new MasterBalance(groups).masters().values()));
+        assertEquals(List.of(0, 0), List.copyOf(balance().masters().values()));
     }
 
     @Test
@@ -198,7 +204,7 @@ class MasterBalanceTest {
             replicas.sort(null);
             add(replicas.toArray(new String[0]));
         }
-        MasterBalance balance = new MasterBalance(groups);
+        MasterBalance balance = balance();
         long uneven = unevenness(balance);
         List<Move> plan = balance.plan();
         assertEquals(uneven, unevenness(balance), "a plan alone changes nothing");

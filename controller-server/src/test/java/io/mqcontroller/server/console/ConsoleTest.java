@@ -280,7 +280,8 @@ class ConsoleTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH))),
-                new Flapping(4, 4_000));
+                new Flapping(4, 4_000),
+                Optional.empty());
         cluster.service.next =
                 CompletableFuture.completedFuture(new Reply.Done<>(new GroupDetails.Page(List.of(details), false)));
         String json = new String(get("/api/v1/group?cluster=C&name=b").body(), StandardCharsets.UTF_8);

@@ -107,7 +107,8 @@ class GroupProblemMetricsTest {
                 List.of(),
                 0,
                 Optional.empty(),
-                hidden);
+                hidden,
+                GroupProblem.Copies.ONE);
     }
 
     private ControllerView view() {

@@ -89,7 +89,7 @@ public final class FakeControllerService implements ControllerService {
         Replica master = GROUP.replicas().get(new BrokerId(1));
         GroupDetails.OfReplica ofMaster = new GroupDetails.OfReplica(
                 master,
-                new ReplicaReport(true, 3, 3, 100, 0, 5, Fitness.FIT, Candidacy.UNKNOWN, 0),
+                new ReplicaReport(true, 3, 3, 100, 0, 5, Fitness.FIT, Candidacy.UNKNOWN, 0, false),
                 "",
                 100,
                 10_000,

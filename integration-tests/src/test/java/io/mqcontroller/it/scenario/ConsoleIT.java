@@ -300,6 +300,31 @@ class ConsoleIT {
         }
     }
 
+    /** The simulated brokers have no agent, so the page's modules get the leader's findings directly. */
+    @Test
+    @Order(0)
+    void rowsAndMachinesFollowTheLeadersAssessment() {
+        browser.evaluate(
+                """
+                void Promise.all([import('/console/js/model.js'), import('/console/js/places.js')]).then(([{ Model }, { ifLost }]) => {
+                  const group = (name, problem, slave) => ({ name, problem, master: 1, syncStateSet: [1, 2], replicas: [
+                    { id: 1, address: 'a:1', alive: true }, { id: 2, address: 'b:1', alive: true, ...slave }] });
+                  const model = new Model();
+                  model.load({ groups: [
+                    group('healthy'),
+                    group('fenced', { code: 'MASTER_NOT_CONFIRMED', effect: 'NO_WRITES' }),
+                    group('copied', { code: 'IDENTITY_CONFLICT', effect: 'DUPLICATE_IDENTITY' }),
+                    group('unfit', { code: 'NO_OTHER_IN_SYNC', effect: 'NO_SUCCESSOR' }, { noFailover: true }),
+                    group('pair', { code: 'TOO_FEW_AFTER_FAILOVER', effect: 'NO_SUCCESSOR' }, { minInSyncReplicas: 2 })] });
+                  const stopped = ifLost(model.groups, ({ id }) => id === 1).stopped.map(({ name }) => name);
+                  globalThis.assessed = `${[...model.groups.values()].map(({ state }) => state)} ${stopped}`;
+                })""");
+        await(
+                "the states, and the groups that need their master",
+                () -> browser.evaluate("String(globalThis.assessed)"),
+                "ok,rejects,degraded,risk,risk unfit,pair"::equals);
+    }
+
     private void open(SimulatedGroup group) {
         browser.evaluate("location.hash = '#/group/' + " + Json.quote(SimulatedGroup.CLUSTER + "/" + group.name()));
         await("the group is open", () -> browser.text("#detail-title"), title -> title.startsWith(group.name()));

@@ -1,0 +1,125 @@
+package io.mqcontroller.mqctl.group;
+
+import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.proto.controller.Assessment;
+import io.mqcontroller.proto.controller.AssessmentOptions;
+import io.mqcontroller.proto.controller.ElectionForecast;
+import io.mqcontroller.proto.controller.Eligibility;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import java.util.Comparator;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Approximates the assessment of a group for leaders that send none. Such a leader still checks each real request. */
+@NullMarked
+final class OlderLeaders {
+    private OlderLeaders() {}
+
+    /** Returns the group with an assessment: the leader's, if there is one. */
+    static GroupDetails assessed(GroupDetails group, AssessmentOptions options) {
+        if (group.hasAssessment()) {
+            return group;
+        }
+        String problem = GroupReports.replicaProblem(group).getCode();
+        Assessment.Builder result = Assessment.newBuilder()
+                .setAcceptsWrites(GroupReports.hasLiveMaster(group) && !problem.equals("MASTER_NOT_CONFIRMED"));
+        if (!problem.isEmpty()) {
+            result.addProblems(problem);
+        } else if (!group.getReplicasList().stream().allMatch(ReplicaDetails::getAlive)) {
+            result.addProblems("REPLICA_DEAD");
+        } else if (group.getReplicasList().stream()
+                .anyMatch(replica -> !replica.getLearner() && !isMember(group, replica))) {
+            result.addProblems("REPLICA_NOT_IN_SYNC");
+        }
+        result.getOpenElectionBuilder().setObstacle(group.getTrouble()).setWinner(group.getMaster());
+        for (ReplicaDetails replica : group.getReplicasList()) {
+            result.putReplicas(
+                    replica.getBrokerId(),
+                    Eligibility.newBuilder()
+                            .setSwitchoverObstacle(switchover(group, replica, options))
+                            .setElection(election(group, replica, options.getMayLose()))
+                            .build());
+        }
+        group.getReplicasList().stream()
+                .filter(replica -> replica.getBrokerId() != group.getMaster()
+                        && replica.getAlive()
+                        && switchover(group, replica, options).isEmpty())
+                .sorted(Comparator.comparing(ReplicaDetails::getLacksBacklog)
+                        .thenComparing(replica -> !replica.getAgent())
+                        .thenComparingInt(ReplicaDetails::getPriority)
+                        .thenComparingLong(ReplicaDetails::getLagBytes))
+                .forEach(replica -> result.addSuccessors(replica.getBrokerId()));
+        group.getReplicasList().stream()
+                .filter(replica ->
+                        replica.getAlive() && (replica.getNotElectable().isEmpty() || isUnclean(replica)))
+                .max(Comparator.comparing((ReplicaDetails replica) -> replica.getMaxOffset() > 0)
+                        .thenComparing(replica -> !isUnclean(replica))
+                        .thenComparingInt(replica -> Math.max(0, replica.getLastEpoch()))
+                        .thenComparingLong(ReplicaDetails::getMaxOffset))
+                .ifPresent(replica -> result.setUncleanSuccessor(replica.getBrokerId()));
+        return group.toBuilder().setAssessment(result).build();
+    }
+
+    private static String switchover(GroupDetails group, ReplicaDetails replica, AssessmentOptions options) {
+        String who = "replica " + replica.getBrokerId();
+        if (replica.getBrokerId() == group.getMaster()) {
+            return "";
+        } else if (group.getMaster() == 0) {
+            return "NO_MASTER: the group has no master to switch over from; use \"mqctl group elect\"";
+        } else if (!isMember(group, replica)) {
+            return "NOT_IN_SYNC: " + who + " is not in the SyncStateSet " + group.getSyncStateSetList();
+        } else if (!replica.getNotElectable().isEmpty()
+                && !replica.getNotElectableReason().getCode().equals("DRAINED")) {
+            return "NOT_ELIGIBLE: " + who + ": " + replica.getNotElectable();
+        } else if (replica.getDrained()) {
+            return "DRAINED: " + who + " is being drained; undrain it first";
+        } else if (replica.getLacksBacklog() && !options.getMayLose()) {
+            return lacksBacklog(replica);
+        } else if (GroupReports.masterOf(group).filter(ReplicaDetails::getAgent).isEmpty()) {
+            return options.getMayLose()
+                    ? ""
+                    : "NEEDS_AGENT: the master runs without the agent, so messages that only the master has would be lost";
+        } else if (!replica.getConnectedToMaster()) {
+            return "NOT_CONNECTED: " + who + " is not replicating from the master";
+        }
+        long allowed = options.getMaxLagBytes() == 0
+                ? GroupAssessment.Options.DEFAULT.maxLagBytes()
+                : options.getMaxLagBytes();
+        return replica.getLagBytes() > allowed
+                ? "TOO_FAR_BEHIND: " + who + " lags by " + replica.getLagBytes() + " bytes, but --max-lag is " + allowed
+                : "";
+    }
+
+    private static ElectionForecast.Builder election(GroupDetails group, ReplicaDetails replica, boolean mayLose) {
+        ElectionForecast.Builder result = ElectionForecast.newBuilder();
+        long id = replica.getBrokerId();
+        boolean slave = id != group.getMaster();
+        boolean unclean = !GroupReports.hasLiveMaster(group) && isUnclean(replica);
+        if (slave && replica.getDrained()) {
+            return result.setObstacle("replica " + id + " is being drained; undrain it first");
+        } else if (!replica.getNotElectable().isEmpty() && !(mayLose && unclean)) {
+            return result.setObstacle("replica " + id + " cannot become master: " + replica.getNotElectable());
+        } else if (slave && replica.getLacksBacklog() && GroupReports.hasLiveMaster(group) && !mayLose) {
+            return result.setObstacle(lacksBacklog(replica));
+        }
+        // With enableElectUncleanMaster, the leader reports a replica outside the set as electable.
+        return result.setWinner(id)
+                .setLoses(unclean
+                        || (group.getEverElected() && !isMember(group, replica))
+                        || (slave && replica.getLacksBacklog()));
+    }
+
+    private static boolean isMember(GroupDetails group, ReplicaDetails replica) {
+        return group.getSyncStateSetList().contains(replica.getBrokerId());
+    }
+
+    private static boolean isUnclean(ReplicaDetails replica) {
+        return Set.of("NOT_IN_SET", "LOG_LOST")
+                .contains(replica.getNotElectableReason().getCode());
+    }
+
+    private static String lacksBacklog(ReplicaDetails replica) {
+        return "LACKS_BACKLOG: " + GroupReports.missingBeginning(replica) + "; --may-lose --yes allows the loss";
+    }
+}

@@ -1,0 +1,77 @@
+package io.mqcontroller.controller.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.api.GroupDetails;
+import io.mqcontroller.controller.reports.ProblemReporter;
+import io.mqcontroller.mqctl.InProcessMqctl;
+import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.MemberPart;
+import io.mqcontroller.proto.controller.NodeRole;
+import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.server.messages.AssessmentMessages;
+import io.mqcontroller.server.messages.GroupDetailsAnswers;
+import io.mqcontroller.server.messages.ProblemAnswers;
+import io.mqcontroller.wire.client.FakeController;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the real {@code mqctl} against a {@link CoreHarness}, whose clock stands still meanwhile. */
+@NullMarked
+final class CoreMqctl implements AutoCloseable {
+    private final CoreHarness h;
+    private final FakeController controller = new FakeController(this::answer);
+
+    CoreMqctl(CoreHarness h) {
+        this.h = h;
+    }
+
+    /** Runs a command that changes nothing, and whose arguments contain no spaces. */
+    InProcessMqctl.Result run(String command) {
+        return InProcessMqctl.run((command + " --endpoints " + controller.endpoint()).split(" "));
+    }
+
+    void expect(int exitCode, String command, String... parts) {
+        InProcessMqctl.Result result = run(command);
+        assertEquals(exitCode, result.exitCode(), result.text());
+        for (String part : parts) {
+            assertTrue(result.text().contains(part), part + " is not in:\n" + result.text());
+        }
+    }
+
+    private ServerFrame.Builder answer(ClientFrame request) {
+        ServerFrame.Builder reply = FakeController.status(StatusCode.OK, "");
+        if (request.getOperator().hasGroups()) {
+            GroupDetails.Page page = h.ask(
+                            RequestHandler::groups,
+                            new ControllerService.GroupQuery(
+                                    "",
+                                    "",
+                                    Optional.empty(),
+                                    0,
+                                    AssessmentMessages.read(
+                                            request.getOperator().getGroups().getOptions())))
+                    .value();
+            reply.getOperatorBuilder()
+                    .setGroups(GroupDetailsAnswers.of(
+                            page, new ProblemReporter(h.core::view, group -> false, () -> h.nowMs), ""));
+        } else if (request.getOperator().hasNodeStatus()) {
+            reply.getOperatorBuilder()
+                    .getNodeStatusBuilder()
+                    .setNodeId("n0")
+                    .setOwnPart(MemberPart.VOTER)
+                    .setRole(NodeRole.LEADER)
+                    .setReady(true)
+                    .setProblems(ProblemAnswers.of(h.problems(), ""));
+        }
+        return reply;
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+}

@@ -41,6 +41,8 @@ import picocli.CommandLine.Spec;
         name = "benchmarks/failover",
         sortOptions = false,
         usageHelpAutoWidth = true,
+        footer =
+                "%nFor the recommended settings beside RocketMQ's own failover, see: benchmarks/failover compare --help",
         description =
                 "Measures how long a group of two real brokers is without a writable master, and prints a Markdown"
                         + " table of medians. Values in lists are separated by commas.")

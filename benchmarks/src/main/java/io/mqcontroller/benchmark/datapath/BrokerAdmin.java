@@ -10,7 +10,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** Sends administrative requests to one broker. */
-record BrokerAdmin(String address) {
+public record BrokerAdmin(String address) {
     /** Tells where the commit log ends, and how much of it the consume queues lack. */
     record Progress(long logEnd, long undispatchedBytes) {}
 
@@ -22,7 +22,7 @@ record BrokerAdmin(String address) {
                 table.get("dispatchBehindBytes")));
     }
 
-    long queueEnd(String topic, int queue) throws IOException {
+    public long queueEnd(String topic, int queue) throws IOException {
         return Answer.of(call(
                         RequestCode.GET_MAX_OFFSET, Map.of("topic", topic, "queueId", Integer.toString(queue)), ""))
                 .number("offset");

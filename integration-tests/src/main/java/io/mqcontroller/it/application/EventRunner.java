@@ -79,13 +79,9 @@ public final class EventRunner {
     }
 
     private void strike(Broker broker, Fault fault) {
-        long id = broker.id().orElseThrow();
         fault.strike(broker);
         struckMs = System.currentTimeMillis();
-        servers.awaitGroup(
-                "the group continues without replica " + id,
-                60,
-                view -> view.master().isPresent() && !view.inSync().contains(id));
+        cluster.awaitContinuesWithout(broker);
     }
 
     private void restartMaster() {

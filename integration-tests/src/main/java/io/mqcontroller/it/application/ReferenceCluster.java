@@ -49,6 +49,20 @@ public final class ReferenceCluster implements AutoCloseable {
         return servers.brokers().stream().filter(broker -> broker != master).toList();
     }
 
+    /** Waits until the group has a master, and this replica is outside the SyncStateSet. */
+    public void awaitContinuesWithout(Broker broker) {
+        long id = broker.id().orElseThrow();
+        servers.awaitGroup(
+                "the group continues without replica " + id,
+                60,
+                view -> view.master().isPresent() && !view.inSync().contains(id));
+    }
+
+    /** The JVM options with which the client driver acts as the administrator. */
+    public List<String> adminClientOptions() {
+        return security.map(SecurityFiles::adminClientOptions).orElse(List.of());
+    }
+
     /** Starts an application. In a secured cluster it gets a user that may use only its topics. */
     public ReferenceApplication startApplication(String name, List<String> jvmOptions) {
         List<String> options = new ArrayList<>(jvmOptions);

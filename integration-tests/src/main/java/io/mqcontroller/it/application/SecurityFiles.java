@@ -17,6 +17,7 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -99,16 +100,30 @@ final class SecurityFiles {
 
     /** The JVM options with which an application verifies the servers, has the administrator create its user, and signs as that user. */
     List<String> applicationOptions(String user) {
+        List<String> options =
+                new ArrayList<>(clientOptions(user, UUID.randomUUID().toString()));
+        options.add("-Dit.adminUser=" + admin("accessKey"));
+        options.add("-Dit.adminPassword=" + admin("secretKey"));
+        return options;
+    }
+
+    /** The JVM options with which a client verifies the servers, and signs as the administrator. */
+    List<String> adminClientOptions() {
+        return clientOptions(admin("accessKey"), admin("secretKey"));
+    }
+
+    private List<String> clientOptions(String user, String password) {
         return List.of(
                 "-Dtls.enable=true",
                 "-Dtls.test.mode.enable=false",
                 "-Dtls.client.authServer=true",
                 "-Dtls.client.trustCertPath=" + operator.resolve("ca.pem"),
                 "-Dit.user=" + user,
-                "-Dit.password=" + UUID.randomUUID(),
-                "-Dit.adminUser=" + value("operator-admin/tools.yml", "accessKey"),
-                "-Dit.adminPassword="
-                        + value("operator-admin/tools.yml", "secretKey").replace("\"", ""));
+                "-Dit.password=" + password);
+    }
+
+    private String admin(String key) {
+        return value("operator-admin/tools.yml", key).replace("\"", "");
     }
 
     private String value(String file, String key) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Holds class-data archives for the JVMs of the newest RocketMQ release, of which a suite starts hundreds. They are in the directory
- * that {@code -Dit.classArchives} names. Without that property, as in benchmarks, the JVMs start as they do for users.
+ * that {@code -Dit.classArchives} names. Without that property, the JVMs start as they do for users.
  */
 @NullMarked
 public final class ClassArchives {
@@ -54,15 +54,21 @@ public final class ClassArchives {
                 : "-XX:DumpLoadedClassList=" + directory.resolve(classPath + "-" + RECORDINGS.incrementAndGet());
     }
 
+    /** Whether the archives exist, and are newer than the agent. The JVM ignores an archive whose jars have changed. */
+    public boolean isCurrent() throws IOException {
+        Path archive = archive(ClassPath.AGENT_AND_ROCKETMQ);
+        return Files.exists(archive)
+                && Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(agentJar())) > 0;
+    }
+
     /** Replaces the archives by ones with the classes that the processes of a training run load. */
     public void create(Runnable training) throws IOException {
         Folders.delete(directory);
         layOutJars();
         training.run();
-        Path agent = Checkout.root().resolve("broker-agent/target/agent/mqcontroller-broker-agent.jar");
         for (ManagedProcess dump : List.of(
                 dump(ClassPath.ROCKETMQ, jars() + "/*"),
-                dump(ClassPath.AGENT_AND_ROCKETMQ, agent + ":" + jars() + "/*"))) {
+                dump(ClassPath.AGENT_AND_ROCKETMQ, agentJar() + ":" + jars() + "/*"))) {
             if (dump.awaitExit(120) != 0) {
                 throw new IllegalStateException("cannot create a class-data archive:\n" + dump.tail(20));
             }
@@ -98,6 +104,10 @@ public final class ClassArchives {
                 "-cp",
                 jars);
         return ManagedProcess.start(classPath.name(), directory, command, Map.of());
+    }
+
+    private static Path agentJar() {
+        return Checkout.root().resolve("broker-agent/target/agent/mqcontroller-broker-agent.jar");
     }
 
     private Path archive(ClassPath classPath) {

@@ -30,7 +30,7 @@ public final class ProcessLogs {
 
     private ProcessLogs() {}
 
-    /** Starts collecting. The quick start and the benchmarks collect nothing. */
+    /** Starts collecting. Nothing is collected by default. */
     public static void collectInto(Path directory) {
         destination = Optional.of(directory);
     }

@@ -8,6 +8,7 @@ import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
 import io.mqcontroller.it.driver.send.DirectCommand;
 import io.mqcontroller.it.driver.send.FillCommand;
+import io.mqcontroller.it.driver.send.PacedCommand;
 import io.mqcontroller.it.driver.send.PressCommand;
 import io.mqcontroller.it.driver.send.ProduceCommand;
 import java.util.Arrays;
@@ -22,6 +23,7 @@ import java.util.Arrays;
  * RECV time key queue offset group
  * DELIVERY start end consumer instance key group/queue
  * MESSAGE queue offset key
+ * ROUTE master
  * END count
  * </pre>
  */
@@ -29,8 +31,9 @@ public final class ClientDriver {
     private ClientDriver() {}
 
     /**
-     * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code press}, {@code direct}, {@code consume}, {@code
-     * read}, {@code fill}, {@code application}, {@code queue}, {@code admin}, {@code errands}; then its own.
+     * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code paced}, {@code press}, {@code direct},
+     * {@code consume}, {@code read}, {@code fill}, {@code application}, {@code queue}, {@code admin}, {@code errands};
+     * then its own.
      */
     public static void main(String[] args) {
         int exitCode = 0;
@@ -51,6 +54,7 @@ public final class ClientDriver {
             case "topic" -> TopicCommand.run(rest);
             case "produce" -> ProduceCommand.run(rest);
             case "produce-ordinarily" -> ProduceCommand.runOrdinarily(rest);
+            case "paced" -> PacedCommand.run(rest);
             case "press" -> PressCommand.run(rest);
             case "direct" -> DirectCommand.run(rest);
             case "consume" -> ConsumeCommand.run(rest);
@@ -62,7 +66,7 @@ public final class ClientDriver {
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|produce|produce-ordinarily|press|direct|consume|read|fill|application|queue|admin|errands ...");
+                        "usage: topic|produce|produce-ordinarily|paced|press|direct|consume|read|fill|application|queue|admin|errands ...");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.driver.admin;
 
+import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -14,7 +15,7 @@ public final class TopicCommand {
     private TopicCommand() {}
 
     public static void run(String[] args) throws Exception {
-        DefaultMQAdminExt admin = new DefaultMQAdminExt(5_000);
+        DefaultMQAdminExt admin = new DefaultMQAdminExt(Credentials.adminHook(), 5_000);
         admin.setNamesrvAddr(args[0]);
         admin.setInstanceName("topic");
         admin.start();

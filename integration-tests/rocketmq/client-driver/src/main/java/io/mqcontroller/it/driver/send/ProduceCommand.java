@@ -26,7 +26,7 @@ public final class ProduceCommand {
     private final String keyPrefix;
     private final long pauseMs;
 
-    private ProduceCommand(String[] args, DefaultMQProducer producer) {
+    ProduceCommand(String[] args, DefaultMQProducer producer) {
         this.producer = producer;
         topic = args[1];
         keyPrefix = args[2];
@@ -45,7 +45,7 @@ public final class ProduceCommand {
         return producer;
     }
 
-    private static DefaultMQProducer ordinaryProducer(String nameServer, String name) {
+    static DefaultMQProducer ordinaryProducer(String nameServer, String name) {
         DefaultMQProducer producer = new DefaultMQProducer("producer-" + name, Credentials.hook());
         producer.setNamesrvAddr(nameServer);
         producer.setInstanceName(name);
@@ -85,7 +85,7 @@ public final class ProduceCommand {
         }
     }
 
-    private void sendOne(String key) {
+    void sendOne(String key) {
         Message message = new Message(topic, "", key, key.getBytes(StandardCharsets.UTF_8));
         long startMs = System.currentTimeMillis();
         String outcome;

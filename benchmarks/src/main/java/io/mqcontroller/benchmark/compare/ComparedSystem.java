@@ -1,0 +1,21 @@
+package io.mqcontroller.benchmark.compare;
+
+import java.util.Locale;
+
+/** Names the columns of the table. */
+enum ComparedSystem {
+    OURS("mqcontroller with the agent"),
+    APACHE("Apache's controller"),
+    DLEDGER("DLedger mode");
+
+    final String title;
+
+    ComparedSystem(String title) {
+        this.title = title;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

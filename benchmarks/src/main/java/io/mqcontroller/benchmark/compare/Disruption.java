@@ -1,0 +1,39 @@
+package io.mqcontroller.benchmark.compare;
+
+import io.mqcontroller.it.history.Send;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Sums up what the producer saw during a period.
+ *
+ * @param pauseMs the longest gap between two acknowledgements
+ * @param failures the number of sends that did not return {@code SEND_OK}, by outcome
+ */
+record Disruption(long pauseMs, Map<String, Long> failures) {
+    private static final int OUTCOME_LENGTH = 90;
+
+    /** Counts the sends that ended after this time, which includes those that were in flight then. */
+    static Disruption since(long wallMs, List<Send> sends) {
+        return new Disruption(
+                Send.longestSilenceMs(sends, wallMs),
+                sends.stream()
+                        .filter(send -> send.endMs() >= wallMs && !send.isAcknowledged())
+                        .map(send -> send.detail()
+                                .substring(
+                                        0,
+                                        Math.min(OUTCOME_LENGTH, send.detail().length())))
+                        .collect(Collectors.groupingBy(outcome -> outcome, TreeMap::new, Collectors.counting())));
+    }
+
+    long failedSends() {
+        return failures.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    @Override
+    public String toString() {
+        return "pause " + pauseMs + " ms, " + failedSends() + " failed" + (failures.isEmpty() ? "" : " " + failures);
+    }
+}

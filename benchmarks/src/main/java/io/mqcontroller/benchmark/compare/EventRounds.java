@@ -1,0 +1,134 @@
+package io.mqcontroller.benchmark.compare;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.fault.CableFault;
+import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.fault.MasterFault;
+import io.mqcontroller.it.fault.Network;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Causes the events on one group, round by round, and heals the group after each. */
+final class EventRounds {
+    /** As in the brokers' logs. */
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
+
+    private final ComparedSystem system;
+    private final ReplicaGroup group;
+    private final PacedProducer producer;
+    private final @Nullable Network network;
+    private final DisruptionTable table;
+    private int slaveFaults;
+
+    /** @param network needed for a partition only */
+    EventRounds(
+            ComparedSystem system,
+            ReplicaGroup group,
+            PacedProducer producer,
+            @Nullable Network network,
+            DisruptionTable table) {
+        this.system = system;
+        this.group = group;
+        this.producer = producer;
+        this.network = network;
+        this.table = table;
+    }
+
+    /**
+     * Returns the time from a fault to the producer's next route refresh. The rounds cover the interval evenly, from its middle
+     * outwards, so that a run that ends early is not biased either.
+     */
+    static long refreshDelayMs(int round, int rounds) {
+        int slot = rounds / 2 + (round % 2 == 0 ? round / 2 : -(round + 1) / 2);
+        return PacedProducer.REFRESH_INTERVAL_MS * (2L * slot + 1) / (2L * rounds);
+    }
+
+    /** @param endNanos no event begins later */
+    void run(Set<ComparedEvent> events, int rounds, long endNanos) throws IOException {
+        awaitSteady();
+        for (int round = 0; round < rounds; round++) {
+            for (ComparedEvent event : events) {
+                if (System.nanoTime() - endNanos > 0) {
+                    return;
+                }
+                measure(event, system + " " + event + " #" + (round + 1), refreshDelayMs(round, rounds));
+            }
+        }
+    }
+
+    private void measure(ComparedEvent event, String run, long refreshDelayMs) throws IOException {
+        Broker master = group.awaitHealthy();
+        Broker target = targetOf(event, master);
+        producer.routeTo(master, refreshDelayMs);
+        long struckMs = System.currentTimeMillis();
+        print(
+                struckMs,
+                run + ": begins on " + target.process().name() + "; the master is "
+                        + master.process().name() + ", the route refresh follows in " + refreshDelayMs + " ms");
+        Runnable heal = cause(event, target);
+        // As long as the send timeout, so that every send that the event caught has ended.
+        producer.awaitSteady(3);
+        // The old master or its companion may still forward the sends. The move to the new master belongs to the event.
+        producer.refresh(PacedProducer.REFRESH_INTERVAL_MS);
+        producer.awaitSteady(1);
+        Disruption disruption = Disruption.since(struckMs, producer.sends());
+        table.add(system, event, disruption);
+        long healedMs = System.currentTimeMillis();
+        print(healedMs, run + ": " + disruption);
+
+        heal.run();
+        awaitSteady();
+        print(System.currentTimeMillis(), "  healed; meanwhile " + Disruption.since(healedMs, producer.sends()));
+    }
+
+    private void awaitSteady() {
+        producer.routeTo(group.awaitHealthy(), PacedProducer.REFRESH_INTERVAL_MS);
+        producer.awaitSteady(1);
+    }
+
+    /** The slaves take turns, because a master is slower to readmit a slave that it has evicted repeatedly. */
+    private Broker targetOf(ComparedEvent event, Broker master) {
+        return switch (event) {
+            case SLAVE_HANGS, SLAVE_PARTITIONED, SLAVE_KILLED ->
+                group.allBut(master).get(slaveFaults++ % 2);
+            case SWITCHOVER, MASTER_STOPPED, MASTER_KILLED -> master;
+        };
+    }
+
+    /** Waits until the group has reacted to the event, and returns the action that ends the fault. */
+    private Runnable cause(ComparedEvent event, Broker target) throws IOException {
+        return switch (event) {
+            case SLAVE_HANGS -> strike(Fault.FROZEN, target);
+            case SLAVE_PARTITIONED -> {
+                Network hosts = Objects.requireNonNull(network);
+                yield strike(new CableFault(event.toString(), hosts, slave -> hosts.allBut(slave.host())), target);
+            }
+            case SLAVE_KILLED, MASTER_KILLED -> strike(Fault.KILLED, target);
+            case SWITCHOVER -> {
+                group.switchOver(target);
+                yield () -> {};
+            }
+            case MASTER_STOPPED -> {
+                Runnable restart = strike(Fault.ENDED, target);
+                target.process().awaitExit(60);
+                yield restart;
+            }
+        };
+    }
+
+    private Runnable strike(MasterFault fault, Broker target) {
+        fault.strike(target);
+        group.awaitContinuesWithout(target);
+        return () -> fault.heal(target);
+    }
+
+    private static void print(long wallMs, String text) {
+        System.out.println(TIME.format(Instant.ofEpochMilli(wallMs)) + " " + text);
+    }
+}

@@ -1,0 +1,108 @@
+package io.mqcontroller.benchmark.compare;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.client.ParsedOutput;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.ManagedProcess;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the client driver's paced producer on a topic of its own, and reads that topic back. */
+final class PacedProducer implements AutoCloseable {
+    static final String TOPIC = "failover";
+
+    /** RocketMQ's default for {@code pollNameServerInterval}. */
+    static final long REFRESH_INTERVAL_MS = 30_000;
+
+    private static final int RATE_PER_S = 20;
+
+    private final ReplicaGroup group;
+    private final ManagedProcess process;
+    private final ParsedOutput<Send> sends;
+    private final ParsedOutput<String> routes;
+
+    PacedProducer(ReplicaGroup group) {
+        this.group = group;
+        List<String> queuesAndBrokers = new ArrayList<>(List.of("4"));
+        group.brokers().forEach(broker -> queuesAndBrokers.add(broker.address()));
+        Polling.until(
+                "the topic is created",
+                () -> start(group, "topic", queuesAndBrokers).awaitExit(60) == 0);
+        process = start(group, "paced", List.of("m", Integer.toString(RATE_PER_S), TestCluster.GROUP));
+        sends = new ParsedOutput<>(process::lines, Send::parse);
+        routes = new ParsedOutput<>(process::lines, lines -> lines.stream()
+                .filter(line -> line.startsWith("ROUTE "))
+                .toList());
+    }
+
+    /** The completed sends, in the order of their completion. */
+    List<Send> sends() {
+        return sends.get();
+    }
+
+    /** Refreshes the route until it names this master, and sets the time until the next refresh. */
+    void routeTo(Broker master, long nextRefreshMs) {
+        Polling.until(
+                "the route names the master " + master.address(),
+                () -> refresh(nextRefreshMs),
+                ("ROUTE " + master.address())::equals);
+    }
+
+    /** Refreshes the route once, and sets the time until the next refresh. */
+    String refresh(long nextRefreshMs) {
+        int before = routes.get().size();
+        process.input(Long.toString(nextRefreshMs));
+        return Polling.until("the producer refreshes its route", routes::get, all -> all.size() > before)
+                .get(before);
+    }
+
+    /** Waits until so many seconds' worth of new sends have been acknowledged without a failure between them. */
+    void awaitSteady(int seconds) {
+        long sinceMs = System.currentTimeMillis();
+        Polling.until("sends succeed for " + seconds + " s", () -> {
+            int streak = 0;
+            for (Send send : sends()) {
+                if (!send.isAcknowledged()) {
+                    streak = 0;
+                } else if (send.startMs() >= sinceMs) {
+                    streak++;
+                }
+            }
+            return streak >= seconds * RATE_PER_S;
+        });
+    }
+
+    /** Stops sending, and returns all messages of the topic. */
+    List<Stored> finishAndRead() {
+        process.endInput(30);
+        try (ManagedProcess reader = start(group, "read", List.of("60000"))) {
+            reader.awaitExit(60);
+            return Stored.parse(reader.lines());
+        }
+    }
+
+    private static ManagedProcess start(ReplicaGroup group, String command, List<String> arguments) {
+        List<String> options = new ArrayList<>(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        options.addAll(group.clientOptions());
+        List<String> words = new ArrayList<>(List.of(command, group.nameServer(), TOPIC));
+        words.addAll(arguments);
+        Path home = group.folder().resolve("home-" + command);
+        return ManagedProcess.start(
+                command,
+                group.folder(),
+                ApacheCommand.driver(
+                        Checkout.NEWEST_RELEASE, home, String.join(" ", options), words.toArray(new String[0])),
+                Map.of());
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

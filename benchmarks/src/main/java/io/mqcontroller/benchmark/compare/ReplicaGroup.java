@@ -1,0 +1,37 @@
+package io.mqcontroller.benchmark.compare;
+
+import io.mqcontroller.it.broker.Broker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs three replicas, a name server, and whatever elects their master. */
+interface ReplicaGroup extends AutoCloseable {
+    Path folder();
+
+    String nameServer();
+
+    List<Broker> brokers();
+
+    /** The JVM options with which a client may create, write and read a topic. */
+    List<String> clientOptions();
+
+    /** Makes the group ready for its first client and its first event. */
+    void prepare();
+
+    /** Waits until both slaves replicate, and returns the master. */
+    Broker awaitHealthy();
+
+    /** Waits until another replica is master, and no longer waits for this one. */
+    void awaitContinuesWithout(Broker broker);
+
+    /** Moves the master role, and returns when the successor is elected. */
+    void switchOver(Broker master) throws IOException;
+
+    default List<Broker> allBut(Broker broker) {
+        return brokers().stream().filter(other -> other != broker).toList();
+    }
+
+    @Override
+    void close();
+}

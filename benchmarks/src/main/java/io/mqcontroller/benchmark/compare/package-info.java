@@ -1,0 +1,5 @@
+/** Compares what a default producer sees of faults in three replicas: with the agent, with Apache's controller, and in DLedger mode. */
+@NullMarked
+package io.mqcontroller.benchmark.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.core;
 
 import io.mqcontroller.agent.core.AgentAction.Note.Kind;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -37,6 +38,7 @@ final class Evictions {
     private List<Long> members = List.of();
 
     private long observedMs;
+    private boolean keepsMembers;
     private long isolatedSinceMs = NOT_ISOLATED;
 
     Evictions(SharedState shared) {
@@ -56,7 +58,10 @@ final class Evictions {
         }
         absent.forEach(id -> watch(id).absent(shared.nowMs));
         compareSlaves();
-        isolatedSinceMs = seemsIsolated() ? Math.min(isolatedSinceMs, shared.nowMs) : NOT_ISOLATED;
+        // A slave outside the set may only seem to replicate, over a dead idle connection. It must join before a member
+        // leaves.
+        keepsMembers = seemsIsolatedFrom(members);
+        isolatedSinceMs = seemsIsolatedFrom(watches.keySet()) ? Math.min(isolatedSinceMs, shared.nowMs) : NOT_ISOLATED;
         observedMs = shared.nowMs;
     }
 
@@ -90,10 +95,10 @@ final class Evictions {
         watches.forEach((id, watch) -> straggling(id).observe(watch.confirmedOffset(), target, shared.nowMs));
     }
 
-    private boolean seemsIsolated() {
+    private boolean seemsIsolatedFrom(Collection<Long> slaves) {
         int minimum = shared.report.minInSyncReplicas();
         long replicating = shared.report.slaves().stream()
-                .filter(slave -> !slave.learner())
+                .filter(slave -> !slave.learner() && slaves.contains(slave.brokerId()))
                 .filter(slave -> replicates(slave.brokerId(), shared.settings.haConnectionLossGraceMs()))
                 .count();
         long othersAlive = shared.view.replicas().stream()
@@ -113,7 +118,7 @@ final class Evictions {
     /** When a member, or a slave that is joining, stops counting if nothing more is heard of it. */
     long leaveDueMs(long slave) {
         SlaveWatch watch = watch(slave);
-        if (isolatedSinceMs != NOT_ISOLATED && members.contains(slave) && isAlive(slave) && !watch.hasOtherData()) {
+        if (keepsMembers && members.contains(slave) && isAlive(slave) && !watch.hasOtherData()) {
             return Long.MAX_VALUE;
         }
         boolean immediately = watch.isConnected()

@@ -132,6 +132,24 @@ class EvictionsTest {
         assertEquals("", agent.heartbeat().unfit());
     }
 
+    @Test
+    void anEvictedSlaveThatLosesItsLinkLaterDoesNotHideTheIsolation() {
+        write(500, 2);
+        agent.slaves = List.of(slave(3, 101));
+        write(200);
+        agent.slaves = List.of(slave(3, 102));
+        assertEquals(ids(1, 2), write(7_000));
+        assertEquals(SharedState.ISOLATED, agent.heartbeat().unfit());
+    }
+
+    @Test
+    void theLastMemberLeavesOnceAnotherSlaveHasReplacedIt() {
+        write(500, 2);
+        agent.slaves = List.of(slave(3, agent.maxOffset));
+        assertEquals(ids(1, 3), write(100, 3));
+        assertTrue(agent.isWritable());
+    }
+
     /** Appends for a while, with a leader that grants each change. Returns the replicas that writes wait for afterwards. */
     private Set<Long> write(long forMs, long... confirming) {
         for (long ms = 0; ms < forMs; ms += STEP_MS) {

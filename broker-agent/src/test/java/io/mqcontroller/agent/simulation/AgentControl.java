@@ -65,7 +65,9 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
     @Override
     public void look() {
-        step(new AgentEvent.Tick(report()));
+        BrokerReport report = report();
+        simulation.invariants().onReport(broker, report, broker.nowMs());
+        step(new AgentEvent.Tick(report));
     }
 
     @Override
@@ -333,6 +335,8 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
     @Override
     public void becomeMaster(AgentAction.BecomeMaster action) {
+        simulation.invariants().onPromotionBegun(broker);
+        broker.admission().onPromotion(broker.nowMs());
         broker.becomeMaster(
                 action.masterEpoch(), action.syncStateSet().members(), done -> switched(action.attempt(), done));
     }
@@ -341,11 +345,13 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     public void becomeSlave(AgentAction.BecomeSlave action) {
         // A master without an agent does not tell its HA address: it is found out over the master's own.
         String from = simulation.broker(action.address()).hasAgent() ? action.haAddress() : action.address();
+        broker.admission().onDemotion();
         broker.becomeSlave(action.masterEpoch(), from, done -> switched(action.attempt(), done));
     }
 
     @Override
     public void leaveGroup(AgentAction.LeaveGroup action) {
+        broker.admission().onDemotion();
         broker.leaveGroup();
     }
 
@@ -363,7 +369,9 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     @Override
     public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
         if (broker.isMaster() && action.masterEpoch() == broker.roleEpoch()) {
-            broker.writes().acknowledgeBy(action.acking());
+            broker.writes()
+                    .acknowledgeBy(action.acking(), action.confirmed().members().size());
+            broker.admission().onSyncStateSet(broker.writes().commitRule().hasMinimum(), broker.nowMs());
             simulation.invariants().onSetConfirmed(broker, broker.roleEpoch(), action.confirmed());
             // What waits may be acknowledged now; not from within a step of the agent.
             broker.after(0, broker.writes()::acknowledge);

@@ -40,6 +40,7 @@ final class FaultInjector {
         every(plan.switchOverEveryMs(), this::switchOver);
         every(plan.upgrade().oldLogs() ? EXPIRE_EVERY_MS : 0, this::expire);
         every(plan.promotionsFailEveryMs(), this::failPromotions);
+        every(plan.replicationFaultEveryMs(), this::disturbReplication);
     }
 
     private List<Runnable> corners() {
@@ -134,7 +135,7 @@ final class FaultInjector {
         pause(anyProcess(), lastingUs());
     }
 
-    private void pause(SimProcess victim, long forUs) {
+    void pause(SimProcess victim, long forUs) {
         if (!victim.isRunning() || victim.isPaused()) {
             return;
         }
@@ -353,6 +354,36 @@ final class FaultInjector {
             case 1 -> pause(broker, lastingUs());
             default -> cut(broker, List.of(master), true, true, chance.between(1_000_000, 4_000_000));
         }
+    }
+
+    /** A slave hangs, is partitioned or is killed, or a broker loses only its replication links. */
+    private void disturbReplication() {
+        List<SimBroker> slaves =
+                simulation.brokers().stream().filter(SimBroker::isSlave).toList();
+        SimBroker slave = chance.oneOf(slaves.isEmpty() ? simulation.brokers() : slaves);
+        switch (chance.below(4)) {
+            case 0 -> pause(slave, lastingUs());
+            case 1 -> partition(slave, lastingUs());
+            case 2 -> {
+                slave.crash();
+                restartLater(slave);
+            }
+            default -> blockReplicationPort(anyBroker(), chance.between(100_000, 12_000_000));
+        }
+    }
+
+    void partition(SimBroker broker, long forUs) {
+        List<SimProcess> others = new ArrayList<>(simulation.brokers());
+        others.addAll(simulation.controllers());
+        others.remove(broker);
+        cut(broker, others, true, true, forUs);
+    }
+
+    void blockReplicationPort(SimBroker broker, long forUs) {
+        simulation.count(Counter.REPLICATION_PORTS_BLOCKED);
+        simulation.note(broker.name, "loses its replication links");
+        simulation.network().blockReplicationPort(broker, chance.permille(500));
+        simulation.time().after(forUs, () -> simulation.network().openReplicationPort(broker));
     }
 
     /** A broker can't become master: for a while, or until all faults end. */

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.ControllerRequest;
+import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.LeaseWithinItsGrant;
@@ -11,6 +13,7 @@ import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.state.Candidacy;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -54,8 +57,71 @@ enum Mutant implements Mutation {
     },
     ONE_COPY_IS_ENOUGH(Scenario.CORNERED_ALL_ACK) {
         @Override
-        public int heldByNeeded(int slowest, int fastest) {
-            return fastest;
+        public long committedOffset(CommitRule rule, long logEnd, Map<Long, Long> confirmations) {
+            return rule.committedOffset(
+                    logEnd, confirmations, Math.min(2, rule.members().size()));
+        }
+    },
+    MINIMUM_CHECKED_ONLY_AT_THE_APPEND(Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)) {
+        @Override
+        public long committedOffset(CommitRule rule, long logEnd, Map<Long, Long> confirmations) {
+            return new CommitRule(rule.master(), rule.members(), rule.recorded(), 1)
+                    .committedOffset(logEnd, confirmations);
+        }
+    },
+    JOINING_SLAVE_COUNTS_TOWARDS_THE_MINIMUM(Scenario.of(ReplicationFaults.Kind.SWITCHOVER)) {
+        @Override
+        public CommitRule commitRule(CommitRule sound) {
+            return new CommitRule(
+                    sound.master(), sound.members(), sound.members().size(), sound.minimum());
+        }
+    },
+    STRAGGLER_STAYS(Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS)) {
+        @Override
+        public long stragglerMs(long sound) {
+            return 0;
+        }
+    },
+    JOINING_STRAGGLER_STAYS(
+            EvictionMutants::measuresOnlyMembers, Scenario.of(ReplicationFaults.Kind.JOINING_SLAVE_HANGS)),
+    STRAGGLER_MEASURED_AGAINST_THE_MASTER(Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)) {
+        @Override
+        public long slaveNotCatchupMs(long sound) {
+            return 400;
+        }
+    },
+    FLOOR_IGNORES_THE_MINIMUM(Scenario.of(ReplicationFaults.Kind.TWO_OF_THREE_SLAVES_HANG)) {
+        @Override
+        public int reportedMinimum(int sound) {
+            return 1;
+        }
+    },
+    OWN_PAUSE_BLAMED_ON_A_SLAVE(EvictionMutants::ignoresOwnPauses, Scenario.of(ReplicationFaults.Kind.MASTER_STUTTERS)),
+    READMITTED_WITHOUT_BACKOFF(EvictionMutants::noBackoff, Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS_REPEATEDLY)),
+    BACKOFF_DOES_NOT_GROW(EvictionMutants::constantBackoff, Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS_REPEATEDLY)),
+    BACKOFF_NEVER_WAIVED(EvictionMutants::backoffNeverWaived, Scenario.of(ReplicationFaults.Kind.SLAVES_HANG_IN_TURN)),
+    DEAD_SLAVE_IS_WAITED_FOR(EvictionMutants::allSeemAlive, Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)),
+    REJECTED_JOIN_RETRIED_LATE(EvictionMutants::retriesJoinsLate, Scenario.of(ReplicationFaults.Kind.JOIN_IS_REJECTED)),
+    ISOLATED_MASTER_EVICTS_ITS_SLAVES(
+            EvictionMutants::slavesSeemDead, Scenario.of(ReplicationFaults.Kind.REPLICATION_LINKS_LOST)),
+    ISOLATED_MASTER_STAYS_FIT(
+            EvictionMutants::isolationNeverLasts, Scenario.of(ReplicationFaults.Kind.REPLICATION_LINKS_LOST)),
+    NEW_MASTER_HOLDS_NO_WRITE(Scenario.of(ReplicationFaults.Kind.SWITCHOVER)) {
+        @Override
+        public boolean holds(SimBroker broker, WriteAdmission admission, long arrivedMs) {
+            return false;
+        }
+    },
+    HOLD_COUNTED_FROM_EACH_WRITE(Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)) {
+        @Override
+        public boolean holds(SimBroker broker, WriteAdmission admission, long arrivedMs) {
+            return broker.isMaster() && broker.nowMs() < arrivedMs + WriteAdmission.HOLD_MS;
+        }
+    },
+    HELD_WRITES_ARE_OVERTAKEN(Scenario.of(ReplicationFaults.Kind.SWITCHOVER)) {
+        @Override
+        public boolean overtakesHeldWrites() {
+            return true;
         }
     },
     EPOCH_WITHOUT_MESSAGES_GOES_ON {

@@ -1,12 +1,15 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.ControllerRequest;
+import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.state.Candidacy;
 import java.util.List;
+import java.util.Map;
 
 /** Declares the hooks by which a {@link Mutant} changes simulated brokers and controllers. The defaults change nothing. */
 interface Mutation {
@@ -70,9 +73,36 @@ interface Mutation {
         return false;
     }
 
-    /** Up to where the log is held by all whose copies are needed. */
-    default int heldByNeeded(int slowest, int fastest) {
-        return slowest;
+    /** The rule at the append and at the acknowledgement. */
+    default CommitRule commitRule(CommitRule sound) {
+        return sound;
+    }
+
+    /** Up to where an all-ack master acknowledges. */
+    default long committedOffset(CommitRule rule, long logEnd, Map<Long, Long> confirmations) {
+        return rule.committedOffset(logEnd, confirmations);
+    }
+
+    /** The {@code minInSyncReplicas} by which the agent maintains the SyncStateSet. */
+    default int reportedMinimum(int sound) {
+        return sound;
+    }
+
+    default long stragglerMs(long sound) {
+        return sound;
+    }
+
+    default long slaveNotCatchupMs(long sound) {
+        return sound;
+    }
+
+    /** Whether a write that cannot be appended keeps waiting. */
+    default boolean holds(SimBroker broker, WriteAdmission admission, long arrivedMs) {
+        return admission.holds(arrivedMs, broker.nowMs());
+    }
+
+    default boolean overtakesHeldWrites() {
+        return false;
     }
 
     default boolean electsFromOutside() {

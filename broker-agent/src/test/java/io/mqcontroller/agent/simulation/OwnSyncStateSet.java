@@ -54,7 +54,7 @@ final class OwnSyncStateSet {
     private void count() {
         SortedSet<Long> union = new TreeSet<>(local);
         union.addAll(proposed);
-        broker.writes().acknowledgeBy(union);
+        broker.writes().acknowledgeBy(union, union.size());
         broker.after(0, broker.writes()::acknowledge);
     }
 

@@ -31,6 +31,7 @@ import java.util.Set;
  * @param mixture which brokers have no agent
  * @param upgrade what brokers have from before; none is without an agent where they bring old logs
  * @param promotionsFailEveryMs how often, on average, a broker begins to fail every switch to master; 0: never
+ * @param replicationFaultEveryMs how often, on average, a slave fails or a replication port is blocked; 0: never
  */
 record Plan(
         int controllers,
@@ -70,7 +71,9 @@ record Plan(
         boolean leasesDiffer,
         Mixture mixture,
         Upgrade upgrade,
-        long promotionsFailEveryMs) {
+        long promotionsFailEveryMs,
+        int minInSyncReplicas,
+        long replicationFaultEveryMs) {
     /** So much do the margins of leases and promises allow, and no more. */
     private static final long MAX_DRIFT_PPM = 30_000;
 
@@ -79,7 +82,7 @@ record Plan(
     /**
      * A quarter of all seeds are about masters that are cut off while everything else has trouble as well. In a fifth
      * of all some brokers have no agent; in the others operators may ask for switch-overs. In a quarter brokers have
-     * something from before.
+     * something from before. About a quarter use the recommended settings, and a few more have a minimum with four replicas.
      */
     static Plan draw(Chance chance) {
         Plan plan = chance.permille(250)
@@ -89,7 +92,8 @@ record Plan(
         Plan mixed = chance.permille(200)
                 ? leased.with(Mixture.draw(chance))
                 : leased.with(leased.leasesDiffer, Mixture.NONE, chance.oneOf(0L, 2_000L), Upgrade.NONE);
-        return chance.permille(250) ? mixed.with(Upgrade.draw(chance)) : mixed;
+        Plan upgraded = chance.permille(250) ? mixed.with(Upgrade.draw(chance)) : mixed;
+        return upgraded.mixture.isNone() && chance.permille(350) ? upgraded.withMinimum(chance) : upgraded;
     }
 
     private static Plan allSorts(Chance chance) {
@@ -134,6 +138,8 @@ record Plan(
                 false,
                 Mixture.NONE,
                 Upgrade.NONE,
+                0,
+                1,
                 0);
     }
 
@@ -182,6 +188,8 @@ record Plan(
                 false,
                 Mixture.NONE,
                 Upgrade.NONE,
+                0,
+                1,
                 0);
     }
 
@@ -225,7 +233,61 @@ record Plan(
                 false,
                 Mixture.NONE,
                 Upgrade.NONE,
+                0,
+                1,
                 0);
+    }
+
+    Plan withMinimum(Chance chance) {
+        long faultEveryMs = chance.oneOf(3_000L, 8_000L);
+        return chance.permille(850)
+                ? withMinimum(3, 2, faultEveryMs)
+                : withMinimum(4, chance.oneOf(2, 3), faultEveryMs);
+    }
+
+    /** Uses agents, all-ack and otherwise the default settings. Three replicas with a minimum of two are recommended. */
+    Plan withMinimum(int replicas, int minimum, long faultEveryMs) {
+        return new Plan(
+                controllers,
+                groups,
+                replicas,
+                false,
+                LeaseMode.SAFE,
+                false,
+                snapshotEntries,
+                1_000,
+                0,
+                driftPpm,
+                lossyPermille,
+                switchFailPermille,
+                switchMaxMs,
+                electionTimeoutMs,
+                heartbeatIntervalMs,
+                heartbeatTimeoutMs,
+                maxFlushMs,
+                15_000,
+                writeEveryMs,
+                minDelayUs,
+                maxDelayUs,
+                resetPermille,
+                stallPermille,
+                lossPermille,
+                duplicatePermille,
+                crashEveryMs,
+                pauseEveryMs,
+                cutEveryMs,
+                cornerEveryMs,
+                stopEveryMs,
+                unfitEveryMs,
+                maxFaultMs,
+                faultsMs,
+                switchOverEveryMs,
+                leasesDiffer,
+                Mixture.NONE,
+                upgrade,
+                promotionsFailEveryMs,
+                minimum,
+                faultEveryMs);
     }
 
     Plan withLeasesThatDiffer() {
@@ -297,7 +359,9 @@ record Plan(
                 leasesOfTheirOwn,
                 other,
                 otherUpgrade,
-                promotionsFailMs);
+                promotionsFailMs,
+                minInSyncReplicas,
+                replicationFaultEveryMs);
     }
 
     /**

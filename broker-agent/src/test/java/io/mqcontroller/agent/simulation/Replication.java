@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -67,6 +68,14 @@ final class Replication {
         sessions.clear();
     }
 
+    /** Resets a slave's connection, which this master notices even if it has nothing to send. */
+    void reset(long slave) {
+        Session session = sessions.get(slave);
+        session.open = false;
+        session.link.close(broker);
+        broker.onSlaves();
+    }
+
     private void onHello(SimNetwork.Link link, long slave, boolean learner, SimBroker from) {
         if (!broker.isMaster()) {
             link.close(broker);
@@ -106,7 +115,7 @@ final class Replication {
                 }
                 if (broker.isMaster()) {
                     sendNew(session);
-                    broker.onSlaveProgress();
+                    broker.onSlaveProgress(session.slaveId, session.acked);
                 }
             }
         }
@@ -169,9 +178,15 @@ final class Replication {
         return session.lastEpoch == null ? writtenUnder : session.lastEpoch;
     }
 
-    int acked(long slave) {
-        Session session = sessions.get(slave);
-        return session == null ? -1 : session.acked;
+    /** The offset that each slave has confirmed, by its broker id. */
+    Map<Long, Long> confirmations(boolean connectedOnly) {
+        Map<Long, Long> confirmations = new TreeMap<>();
+        for (Session session : sessions.values()) {
+            if (session.open || !connectedOnly) {
+                confirmations.put(session.slaveId, (long) session.acked);
+            }
+        }
+        return confirmations;
     }
 
     List<SlaveProgress> progress() {

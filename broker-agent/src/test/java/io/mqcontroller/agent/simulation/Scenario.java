@@ -40,6 +40,12 @@ record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> scr
                 LeaderChanges::plan, (simulation, chance) -> new LeaderChanges(simulation, chance).schedule(kind));
     }
 
+    static Scenario of(ReplicationFaults.Kind kind) {
+        return new Scenario(
+                chance -> ReplicationFaults.plan(kind),
+                (simulation, chance) -> ReplicationFaults.schedule(simulation, chance, kind));
+    }
+
     static Scenario of(StoreLosses.Kind kind) {
         return new Scenario(chance -> Plan.quiet(true, 300), (simulation, chance) -> new StoreLosses(simulation, chance)
                 .begin(kind));

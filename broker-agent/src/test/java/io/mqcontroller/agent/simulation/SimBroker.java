@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Identity;
+import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.simulation.invariant.Broker;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
@@ -39,6 +40,7 @@ final class SimBroker extends SimProcess implements Broker {
     private BrokerControl control;
     private Replication replication;
     private Writes writes;
+    private HeldSends heldSends;
     private Role role = Role.NONE;
     private boolean leading;
     private int roleEpoch;
@@ -90,9 +92,9 @@ final class SimBroker extends SimProcess implements Broker {
                 sound.syncBrokerMetadataPeriodMs(),
                 sound.syncControllerMetadataPeriodMs(),
                 sound.checkSyncStateSetPeriodMs(),
-                plan.haMaxTimeSlaveNotCatchupMs(),
+                simulation.mutant().slaveNotCatchupMs(plan.haMaxTimeSlaveNotCatchupMs()),
                 sound.haConnectionLossGraceMs(),
-                sound.haStragglerMs(),
+                simulation.mutant().stragglerMs(sound.haStragglerMs()),
                 sound.requestTimeoutMs());
     }
 
@@ -111,6 +113,7 @@ final class SimBroker extends SimProcess implements Broker {
     void begin() {
         replication = new Replication(this, log);
         writes = new Writes(this, log, replication);
+        heldSends = new HeldSends(this);
         role = Role.NONE;
         leading = false;
         roleEpoch = 0;
@@ -226,7 +229,7 @@ final class SimBroker extends SimProcess implements Broker {
 
     /** A client's message has come in. */
     void write(long number) {
-        writes.write(number);
+        heldSends.submit(number);
     }
 
     /** A slave's connection is there, or gone, or the slave has more than before. */
@@ -236,9 +239,15 @@ final class SimBroker extends SimProcess implements Broker {
         }
     }
 
-    void onSlaveProgress() {
+    /**
+     * With a minimum, only a slave that could join wakes the agent, as in RocketMQ, so stragglers must be found by the agent's own
+     * timer. In other runs each confirmation wakes it, which the SPI allows.
+     */
+    void onSlaveProgress(long slave, int confirmed) {
         writes.acknowledge();
-        onSlaves();
+        if (simulation.plan().minInSyncReplicas() == 1 || !writes.waitsFor(slave) && confirmed >= confirmOffset()) {
+            onSlaves();
+        }
     }
 
     // ---- its role
@@ -362,7 +371,7 @@ final class SimBroker extends SimProcess implements Broker {
                 confirmOffset(),
                 epochStart,
                 wantedRule,
-                1,
+                simulation.mutant().reportedMinimum(simulation.plan().minInSyncReplicas()),
                 unfit,
                 isMaster() ? replication.progress() : List.of());
     }
@@ -472,6 +481,10 @@ final class SimBroker extends SimProcess implements Broker {
 
     Replication replication() {
         return replication;
+    }
+
+    WriteAdmission admission() {
+        return heldSends.admission();
     }
 
     Writes writes() {

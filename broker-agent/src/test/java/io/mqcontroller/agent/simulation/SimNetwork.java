@@ -14,11 +14,17 @@ import java.util.function.Consumer;
  * break.
  */
 final class SimNetwork {
+    private static final long SILENCE_NOTICED_US = 10_000_000;
+
     private final Simulation simulation;
     private final Chance chance;
     private final SortedSet<String> cuts = new TreeSet<>();
     private final SortedMap<String, Long> slow = new TreeMap<>();
     private final List<Link> links = new ArrayList<>();
+
+    /** For each broker with a blocked replication port, whether its connections stay open for long. */
+    private final SortedMap<String, Boolean> blockedPorts = new TreeMap<>();
+
     private long handshakeUs;
     private boolean healed;
 
@@ -56,7 +62,17 @@ final class SimNetwork {
         handshakeUs = byUs;
     }
 
+    /** Blocks the connections that slaves dial to this broker. Single messages between the agents still arrive. */
+    void blockReplicationPort(SimBroker broker, boolean silently) {
+        blockedPorts.put(broker.name, silently);
+    }
+
+    void openReplicationPort(SimBroker broker) {
+        blockedPorts.remove(broker.name);
+    }
+
     void heal() {
+        blockedPorts.clear();
         cuts.clear();
         slow.clear();
         handshakeUs = 0;
@@ -201,7 +217,8 @@ final class SimNetwork {
                 return;
             }
             SimProcess to = toOther ? other : dialer;
-            if (isCut(from, to) || !healed && chance.permille(simulation.plan().resetPermille())) {
+            if (isBlocked(from, to)
+                    || !healed && chance.permille(simulation.plan().resetPermille())) {
                 breakOff(toOther);
                 return;
             }
@@ -221,7 +238,7 @@ final class SimNetwork {
             if (toOther ? lostToOther : lostToDialer) {
                 return;
             }
-            if (isCut(from, to)) {
+            if (isBlocked(from, to)) {
                 // What was sent behind it can't arrive either.
                 if (toOther) {
                     lostToOther = true;
@@ -254,7 +271,14 @@ final class SimNetwork {
             }
         }
 
+        private boolean isBlocked(SimProcess from, SimProcess to) {
+            return isCut(from, to) || blockedPorts.containsKey(other.name);
+        }
+
         private long noticeUs() {
+            if (blockedPorts.getOrDefault(other.name, false)) {
+                return SILENCE_NOTICED_US;
+            }
             return healed ? 1_000 : chance.oneOf(1_000L, chance.between(1_000, 500_000), 2_000_000L);
         }
 
@@ -280,7 +304,7 @@ final class SimNetwork {
                 return;
             }
             SimProcess peer = byDialer ? other : dialer;
-            boolean reaches = !(byDialer ? brokenToOther : brokenToDialer) && !isCut(side, peer);
+            boolean reaches = !(byDialer ? brokenToOther : brokenToDialer) && !isBlocked(side, peer);
             if (byDialer) {
                 dialerDone = true;
             } else {

@@ -1,6 +1,9 @@
 package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.simulation.invariant.AcknowledgedHasMinimumCopies;
+import io.mqcontroller.agent.simulation.invariant.EvictionKeepsTheFloor;
+import io.mqcontroller.agent.simulation.invariant.HoldIsBounded;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.Invariants;
 import io.mqcontroller.controller.state.GroupKey;
@@ -89,6 +92,11 @@ public final class Simulation {
         Set<Class<? extends Invariant>> without = new HashSet<>(plan.without());
         without.addAll(mutant.without());
         this.invariants = new Invariants(List.copyOf(brokers.values()), plan.driftPpm(), plan.unclean(), without);
+        invariants.add(new EvictionKeepsTheFloor(plan.minInSyncReplicas(), plan.haMaxTimeSlaveNotCatchupMs()));
+        invariants.add(new HoldIsBounded(plan.minInSyncReplicas(), this::virtualMs));
+        if (plan.minInSyncReplicas() > 1) {
+            invariants.add(new AcknowledgedHasMinimumCopies(brokers(), plan.minInSyncReplicas()));
+        }
     }
 
     /** The run that belongs to this seed. */

@@ -1,13 +1,15 @@
 package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.CommitRule;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Simulates the writes of clients to a master, and their acknowledgement. */
+/** Simulates the writes of clients to a master, and their acknowledgement by the production {@link CommitRule}. */
 final class Writes {
     /** From the look at the permit to the socket, in brokers that don't look again there. */
     private static final long ON_THE_WAY_US = 5_000;
@@ -18,6 +20,7 @@ final class Writes {
     private final List<Pending> pending = new ArrayList<>();
     private AckRule rule = AckRule.ALL_IN_SYNC;
     private SortedSet<Long> acking = new TreeSet<>();
+    private int recorded;
     private int confirmOffset;
 
     private record Pending(int offset, long message, long flushedUs) {}
@@ -31,7 +34,7 @@ final class Writes {
     /** The broker has become master. */
     void begin(AckRule newRule, SortedSet<Long> members) {
         rule = newRule;
-        acking = new TreeSet<>(members);
+        acknowledgeBy(members, members.size());
         confirmOffset = 0;
     }
 
@@ -40,7 +43,9 @@ final class Writes {
         pending.clear();
     }
 
-    void acknowledgeBy(SortedSet<Long> members) {
+    /** @param recordedSize of the SyncStateSet that the controllers have confirmed */
+    void acknowledgeBy(SortedSet<Long> members, int recordedSize) {
+        recorded = recordedSize;
         acking = new TreeSet<>(members);
     }
 
@@ -52,13 +57,24 @@ final class Writes {
         rule = newRule;
     }
 
-    /** A client's message has come in. */
-    void write(long number) {
+    CommitRule commitRule() {
+        return broker.simulation
+                .mutant()
+                .commitRule(new CommitRule(
+                        broker.brokerId(),
+                        acking,
+                        recorded,
+                        broker.simulation.plan().minInSyncReplicas()));
+    }
+
+    boolean isWritable() {
+        return broker.isMaster()
+                && broker.control().takesWrites()
+                && commitRule().hasMinimum();
+    }
+
+    void append(long number) {
         Simulation simulation = broker.simulation;
-        if (!broker.isMaster() || !broker.control().takesWrites()) {
-            simulation.count(Counter.WRITES_REFUSED);
-            return;
-        }
         simulation.count(Counter.WRITES_TAKEN);
         simulation.quietTopic().onStored(number, log.queue().end());
         log.append(number);
@@ -77,7 +93,7 @@ final class Writes {
         Iterator<Pending> all = pending.iterator();
         while (all.hasNext()) {
             Pending next = all.next();
-            if (next.flushedUs > simulation.time().nowUs() || !isHeldByAllNeeded(next.offset)) {
+            if (next.flushedUs > simulation.time().nowUs() || next.offset >= committedOffset()) {
                 return;
             }
             all.remove();
@@ -100,34 +116,32 @@ final class Writes {
     private void tell(Pending one) {
         Simulation simulation = broker.simulation;
         simulation.invariants().onAcknowledged(broker, one.offset, one.message, rule, acking);
+        if (simulation.plan().minInSyncReplicas() > 1) {
+            simulation.count(Counter.ACKNOWLEDGED_WITH_A_MINIMUM);
+        }
         if (!broker.hasAgent()) {
             simulation.count(Counter.ACKNOWLEDGED_WITHOUT_AGENT);
         }
         simulation.count(rule == AckRule.ALL_IN_SYNC ? Counter.ACKNOWLEDGED_BY_ALL : Counter.ACKNOWLEDGED_BY_LESS);
     }
 
-    private boolean isHeldByAllNeeded(int offset) {
-        return rule == AckRule.WEAKER || offset < slowest();
+    private long committedOffset() {
+        return offsetBy(commitRule(), replication.confirmations(true));
     }
 
-    /** The end of the log that all of them have. */
-    private int slowest() {
-        int slowest = log.size();
-        int fastest = acking.size() == 1 ? log.size() : 0;
-        for (long member : acking) {
-            if (member != broker.brokerId()) {
-                slowest = Math.min(slowest, replication.acked(member));
-                fastest = Math.max(fastest, replication.acked(member));
-            }
-        }
-        return broker.simulation.mutant().heldByNeeded(slowest, fastest);
+    private long offsetBy(CommitRule commitRule, Map<Long, Long> confirmations) {
+        return rule == AckRule.WEAKER
+                ? commitRule.committedOffset(log.size(), confirmations, 1)
+                : broker.simulation.mutant().committedOffset(commitRule, log.size(), confirmations);
     }
 
+    /** RocketMQ's limit for consumers, which ignores the minimum. */
     int confirmOffset() {
         if (!broker.isMaster()) {
             return replication.confirmed();
         }
-        confirmOffset = Math.max(confirmOffset, rule == AckRule.WEAKER ? log.size() : slowest());
+        CommitRule withoutMinimum = new CommitRule(broker.brokerId(), acking, recorded, 1);
+        confirmOffset = Math.max(confirmOffset, (int) offsetBy(withoutMinimum, replication.confirmations(false)));
         return confirmOffset;
     }
 }

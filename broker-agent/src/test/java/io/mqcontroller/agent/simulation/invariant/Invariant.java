@@ -2,6 +2,7 @@ package io.mqcontroller.agent.simulation.invariant;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ElectionReason;
@@ -24,6 +25,18 @@ public interface Invariant {
 
     /** The agent has taken in an event, and its actions were carried out. */
     default void afterStep(Broker broker, AgentStatus status) {}
+
+    /** The agent has told the broker to become master. */
+    default void onPromotionBegun(Broker broker) {}
+
+    /** The agent is about to take in this report, at this time of its own clock. */
+    default void onReport(Broker broker, BrokerReport report, long ownMs) {}
+
+    /** A client's write has reached the broker. */
+    default void onWrite(Broker broker, long message) {}
+
+    /** The broker has decided to keep writes waiting before the append. */
+    default void onWritesHeld(Broker broker) {}
 
     /** The agent asks for this set. */
     default void onSetAsked(Broker broker, SortedSet<Long> set) {}

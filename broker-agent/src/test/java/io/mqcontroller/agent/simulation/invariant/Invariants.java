@@ -2,6 +2,7 @@ package io.mqcontroller.agent.simulation.invariant;
 
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -49,7 +50,12 @@ public final class Invariants {
                 new LogsAreAlike(),
                 new EpochsAreAlike()));
         rules.removeIf(rule -> without.contains(rule.getClass()));
-        all = List.copyOf(rules);
+        all = rules;
+    }
+
+    /** Checks a further rule from now on: one that depends on the plan, or holds only under a script's faults. */
+    public void add(Invariant rule) {
+        all.add(rule);
     }
 
     private void each(Consumer<Invariant> asked) {
@@ -78,6 +84,22 @@ public final class Invariants {
         for (Invariant rule : all) {
             rule.afterStep(broker, status);
         }
+    }
+
+    public void onPromotionBegun(Broker broker) {
+        each(rule -> rule.onPromotionBegun(broker));
+    }
+
+    public void onReport(Broker broker, BrokerReport report, long ownMs) {
+        each(rule -> rule.onReport(broker, report, ownMs));
+    }
+
+    public void onWrite(Broker broker, long message) {
+        each(rule -> rule.onWrite(broker, message));
+    }
+
+    public void onWritesHeld(Broker broker) {
+        each(rule -> rule.onWritesHeld(broker));
     }
 
     public void onSetAsked(Broker broker, SortedSet<Long> set) {

@@ -20,6 +20,8 @@ CONSTANTS
     MaxSetEpoch,
     MaxLog,
     AckAll,      \* allAckInSyncStateSet: a write is acknowledged when all of the SyncStateSet have it
+    MinInSync,   \* minInSyncReplicas
+    Fencing,     \* FALSE: a master needs no lease and no promise, which only allows more executions
     Mutant       \* "none", or the rule that is broken: see the uses
 
 VARIABLES
@@ -56,9 +58,13 @@ SetOf(r) ==
 MayAcknowledge(r) ==
     /\ IsMaster(r)
     /\ promised[r] = {} \/ Mutant = "PromiseForgotten"
-    /\ \/ r \in lease
+    /\ \/ ~Fencing
+       \/ r \in lease
        \/ SetOf(r) = {r}
        \/ SetOf(r) \ {r} \subseteq confirmed[r]
+
+\* As in CommitRule, a joining slave counts towards the minimum only once the controllers have recorded it.
+MeetsMinimum(r) == Cardinality(known[r].set) >= MinInSync
 
 Min(S) == CHOOSE x \in S : \A y \in S : x <= y
 IsPrefix(a, b) == Len(a) <= Len(b) /\ \A i \in 1..Len(a) : a[i] = b[i]
@@ -150,6 +156,7 @@ Learn(r) == \E new \in history :
 
 Write(r) ==
     /\ MayAcknowledge(r)
+    /\ MeetsMinimum(r)
     /\ Len(log[r]) < MaxLog
     /\ log' = [log EXCEPT ![r] = Append(@, known[r].epoch)]
     /\ UNCHANGED <<record, history, requests, out, lease, known, asked, promised, confirmed, has, acks, broken>>
@@ -167,11 +174,13 @@ Copy(s) ==
     /\ log' # log \/ has' # has
     /\ UNCHANGED <<record, history, requests, out, lease, known, asked, promised, confirmed, acks, broken>>
 
+\* The set may have shrunk since the append, so the minimum is checked again.
 Acknowledge(r) == \E n \in 1..Len(log[r]) :
     /\ MayAcknowledge(r)
     /\ log[r][n] = known[r].epoch
     /\ <<known[r].epoch, n>> \notin acks
     /\ AckAll => \A s \in SetOf(r) \ {r} : has[r][s] >= n
+    /\ AckAll => MeetsMinimum(r) \/ Mutant = "MinimumOnlyAtAppend"
     /\ acks' = acks \cup {<<known[r].epoch, n>>}
     /\ broken' = (broken \/ (~AckAll /\ \E ack \in acks : ack[1] > known[r].epoch))
     /\ UNCHANGED <<record, history, requests, out, lease, known, asked, promised, confirmed, log, has>>
@@ -215,12 +224,15 @@ PromiseEnds(p, m) ==
     /\ promised' = [promised EXCEPT ![p] = @ \ {m}]
     /\ UNCHANGED <<record, history, requests, out, lease, known, asked, confirmed, log, has, acks, broken>>
 
-Next ==
-    \/ Alter \/ NewLeader
-    \/ \E r \in Replica :
-        \/ Elect(r) \/ Grant(r) \/ LeaseEndsAtTheMaster(r) \/ LeaseEndsAtTheLeader(r)
-        \/ Learn(r) \/ Write(r) \/ Copy(r) \/ Acknowledge(r) \/ AskForSet(r)
+LeasesAndPromises ==
+    \/ NewLeader
+    \/ \E r \in Replica : Grant(r) \/ LeaseEndsAtTheMaster(r) \/ LeaseEndsAtTheLeader(r)
     \/ \E p, m \in Replica : Confirm(p, m) \/ ConfirmationEnds(p, m) \/ PromiseEnds(p, m)
+
+Next ==
+    \/ Alter
+    \/ \E r \in Replica : Elect(r) \/ Learn(r) \/ Write(r) \/ Copy(r) \/ Acknowledge(r) \/ AskForSet(r)
+    \/ Fencing /\ LeasesAndPromises
 
 Spec == Init /\ [][Next]_vars
 
@@ -249,6 +261,9 @@ Holds(r, ack) == Len(log[r]) >= ack[2] /\ log[r][ack[2]] = ack[1]
 
 \* C8, C20: whoever can be master next has all that was acknowledged.
 NothingAcknowledgedIsLost == AckAll => \A ack \in acks : \A r \in record.set : Holds(r, ack)
+
+\* C23: an acknowledged message has MinInSync copies, at the acknowledgement and ever after.
+AcknowledgedHasMinimumCopies == AckAll => \A ack \in acks : Cardinality({r \in Replica : Holds(r, ack)}) >= MinInSync
 
 -----------------------------------------------------------------------------
 (* Requests that can only be refused, and records that everybody knows better than, can't matter any more. *)

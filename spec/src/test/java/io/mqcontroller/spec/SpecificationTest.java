@@ -32,6 +32,18 @@ class SpecificationTest {
         holds(Tlc.check(Path.of(""), module, configuration(model), ONE_CORE, MINUTES), leastStates);
     }
 
+    @Test
+    @Tag("extended")
+    void holdsWithTheRecommendedSettings() throws IOException, InterruptedException {
+        holds("MasterElection", "master-election-small-recommended", 40_000);
+    }
+
+    @Test
+    @Tag("nightly")
+    void holdsWithTheRecommendedSettingsAndTwoMessages() throws IOException, InterruptedException {
+        holds("MasterElection", "master-election-recommended", 135_000);
+    }
+
     /** {@code -Dspec.large=MODEL} chooses a model with still larger bounds, which takes minutes or hours. */
     @Test
     @Tag("nightly")
@@ -60,6 +72,7 @@ class SpecificationTest {
         "MasterElection, master-election-small-all-acks, ShrinkAtOnce,           NothingAcknowledgedIsLost",
         "MasterElection, master-election-small-all-acks, JoinsBehind,            NothingAcknowledgedIsLost",
         "MasterElection, master-election-small-all-acks, ElectOutsideTheSet,     RecordsFollow",
+        "MasterElection, master-election-small-recommended, MinimumOnlyAtAppend, AcknowledgedHasMinimumCopies",
     })
     void brokenRuleIsFound(String module, String model, String mutant, String violated)
             throws IOException, InterruptedException {

@@ -7,10 +7,15 @@ import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Adapts a group in controller mode, under our controllers or Apache's. */
 record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(20);
+
     @Override
     public Path folder() {
         return cluster.servers().folder();
@@ -33,7 +38,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
 
     @Override
     public void prepare() {
-        if (cluster.servers().controllers().kind().isOurs()) {
+        if (isOurs()) {
             // Loading mqctl takes seconds of CPU time, which would count against the first switchover.
             cluster.mqctl("group", "list");
         }
@@ -41,8 +46,36 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
 
     @Override
     public Broker awaitHealthy() {
+        if (!isOurs()) {
+            restartStuckSlaves();
+        }
         return cluster.servers()
                 .broker(cluster.servers().awaitAllInSync().master().orElseThrow());
+    }
+
+    /** An unmodified slave that registers before its new master does can keep replicating from the former master, and never rejoin. */
+    private void restartStuckSlaves() {
+        Map<Long, Long> outsideSinceNanos = new HashMap<>();
+        cluster.servers().awaitGroup("every slave has rejoined", 120, view -> {
+            List<Long> outside =
+                    view.outOfSync().stream().filter(view.alive()::contains).toList();
+            outsideSinceNanos.keySet().retainAll(outside);
+            long nowNanos = System.nanoTime();
+            for (long id : outside) {
+                if (nowNanos - outsideSinceNanos.computeIfAbsent(id, first -> nowNanos) > STUCK_AFTER.toNanos()) {
+                    Broker slave = cluster.servers().broker(id);
+                    System.out.println("restarting " + slave.process().name() + ", which does not rejoin");
+                    slave.process().kill();
+                    slave.start();
+                    outsideSinceNanos.remove(id);
+                }
+            }
+            return view.outOfSync().isEmpty();
+        });
+    }
+
+    private boolean isOurs() {
+        return cluster.servers().controllers().kind().isOurs();
     }
 
     @Override
@@ -53,7 +86,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     @Override
     public void switchOver(Broker master) throws IOException {
         TestCluster servers = cluster.servers();
-        if (servers.controllers().kind().isOurs()) {
+        if (isOurs()) {
             cluster.mqctl("group", "switchover", servers.groupName());
             return;
         }

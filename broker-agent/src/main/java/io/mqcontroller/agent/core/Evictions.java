@@ -58,8 +58,7 @@ final class Evictions {
         }
         absent.forEach(id -> watch(id).absent(shared.nowMs));
         compareSlaves();
-        // A slave outside the set may only seem to replicate, over a dead idle connection. It must join before a member
-        // leaves.
+        // A slave outside the set may have lost its link unnoticed, so it must join before a member leaves.
         keepsMembers = seemsIsolatedFrom(members);
         isolatedSinceMs = seemsIsolatedFrom(watches.keySet()) ? Math.min(isolatedSinceMs, shared.nowMs) : NOT_ISOLATED;
         observedMs = shared.nowMs;

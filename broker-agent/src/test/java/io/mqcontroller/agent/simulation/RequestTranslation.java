@@ -21,11 +21,13 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -42,6 +44,7 @@ final class RequestTranslation {
     private final ConnectionId connection;
     private final boolean byAgent;
     private final Candidacy candidacy;
+    private final Plan plan;
     private final Mutant mutant;
 
     RequestTranslation(
@@ -49,12 +52,14 @@ final class RequestTranslation {
             GroupKey group,
             ConnectionId connection,
             SimController.Agent sender,
+            Plan plan,
             Mutant mutant) {
         this.service = service;
         this.group = group;
         this.connection = connection;
         byAgent = sender.isAgent();
         candidacy = mutant.candidacy(sender.candidacy());
+        this.plan = plan;
         this.mutant = mutant;
     }
 
@@ -129,7 +134,7 @@ final class RequestTranslation {
                 h.learner(),
                 mutant.resigns(h),
                 h.unfit(),
-                status(h.status()),
+                status(h.status(), durability(h)),
                 handOver(h.handOver()),
                 h.registeredMs(),
                 h.masterGone(),
@@ -173,7 +178,15 @@ final class RequestTranslation {
                                 order.number(), order.to().value(), order.limitMs(), order.maxLagBytes())));
     }
 
-    private static AgentStatus status(ControllerRequest.HeartbeatStatus status) {
+    /** The leader needs the minimum to decide whether a group accepts writes, and whether a switchover can succeed. */
+    private Durability durability(ControllerRequest.Heartbeat heartbeat) {
+        boolean allAck = heartbeat.ackRule() == io.mqcontroller.agent.core.AckRule.ALL_IN_SYNC;
+        String leaseMode = plan.mode().name().toLowerCase(Locale.ROOT);
+        return new Durability(
+                allAck, false, plan.minInSyncReplicas(), 1, false, 72, leaseMode, false, false, List.of());
+    }
+
+    private static AgentStatus status(ControllerRequest.HeartbeatStatus status, Durability durability) {
         return new AgentStatus(
                 status.leaseRemainingMs(),
                 status.fencings(),
@@ -184,7 +197,9 @@ final class RequestTranslation {
                 "",
                 Optional.empty(),
                 "",
-                BrokerRelease.UNKNOWN);
+                BrokerRelease.UNKNOWN,
+                Optional.empty(),
+                Optional.of(durability));
     }
 
     private HandOverReport handOver(io.mqcontroller.agent.core.HandOverReport report) {

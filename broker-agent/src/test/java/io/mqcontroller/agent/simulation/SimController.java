@@ -490,7 +490,7 @@ final class SimController extends SimProcess
             }
             link.send(this, () -> agent.answered(request, value));
         };
-        new RequestTranslation(service, group, new ConnectionId(number), agent, simulation.mutant())
+        new RequestTranslation(service, group, new ConnectionId(number), agent, simulation.plan(), simulation.mutant())
                 .serve(content, answer);
     }
 

@@ -58,9 +58,7 @@ final class Comparison {
         }
         List<String> cells = new ArrayList<>(List.of(row, metric.toString()));
         columns.forEach(column -> cells.add(summary(metric, List.copyOf(column.values()))));
-        columns.stream()
-                .skip(1)
-                .forEach(column -> cells.add(metric == Metric.FAILED ? "–" : ratios(column, columns.get(0))));
+        columns.stream().skip(1).forEach(column -> cells.add(metric.isCount() ? "–" : ratios(column, columns.get(0))));
         return line(cells);
     }
 
@@ -75,8 +73,7 @@ final class Comparison {
     }
 
     private static String summary(Metric metric, List<Double> values) {
-        if (metric == Metric.FAILED) {
-            // A median would hide the failures of a single round.
+        if (metric.isCount()) {
             return Long.toString(values.stream().mapToLong(Double::longValue).sum());
         }
         return values.isEmpty() ? "–" : format(median(values));

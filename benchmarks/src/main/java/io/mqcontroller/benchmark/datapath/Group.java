@@ -35,12 +35,16 @@ final class Group implements AutoCloseable {
         this.side = side;
         this.options = options;
         String name = side + "-" + stage.name().toLowerCase(Locale.ROOT);
-        cluster = TestCluster.of(name)
-                .group(name)
+        TestCluster.Builder settings = stage == Row.Stage.RECOMMENDED
+                ? TestCluster.of(name).recommended()
+                : TestCluster.of(name)
+                        .brokerKey("allAckInSyncStateSet", "true")
+                        .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH");
+        cluster = settings.group(name)
                 .version(options.release)
                 .brokers(0)
-                .brokerKey("allAckInSyncStateSet", "true")
-                .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH")
+                // With the wheel, each poll of a broker's progress scans it, and that would count as the messages' CPU.
+                .brokerKey("timerWheelEnable", "false")
                 // RocketMQ's defaults, which the tests lower.
                 .brokerKey("transactionMetricFlushInterval", "10000")
                 .brokerKey("mappedFileSizeCommitLog", Integer.toString(1 << 30))
@@ -138,6 +142,11 @@ final class Group implements AutoCloseable {
             Report.progress(master.process().name() + " is master");
         }
         return full;
+    }
+
+    /** Counts the evictions since a view with a full SyncStateSet. Each raises the set's epoch, and so does the readmission. */
+    int evictionsSince(GroupView full) {
+        return (view().setEpoch() - full.setEpoch() + 1) / 2;
     }
 
     /** Waits until every replica has stored and dispatched all that the master has. */

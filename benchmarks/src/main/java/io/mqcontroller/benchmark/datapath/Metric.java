@@ -12,6 +12,7 @@ enum Metric {
     CPU("CPU µs/message"),
     IDLE_CPU("CPU ms/s"),
     FAILED("failed sends"),
+    EVICTIONS("evictions"),
     DRAIN("ms until dispatched everywhere"),
     MASTER_CPU("master's CPU µs/message"),
     CLIENT_CPU("client's CPU µs/message"),
@@ -22,6 +23,11 @@ enum Metric {
 
     Metric(String label) {
         this.label = label;
+    }
+
+    /** Whether the rounds are summed, because a median would hide the incidents of a single round. */
+    boolean isCount() {
+        return this == FAILED || this == EVICTIONS;
     }
 
     @Override

@@ -14,7 +14,7 @@ final class Report {
     private final Comparison warmUp;
 
     Report(List<Side> sides) {
-        rows = new Comparison(sides, EnumSet.range(Metric.CATCH_UP, Metric.FAILED));
+        rows = new Comparison(sides, EnumSet.range(Metric.CATCH_UP, Metric.EVICTIONS));
         warmUp = new Comparison(
                 sides, Set.of(Metric.THROUGHPUT, Metric.FAILED, Metric.JIT_SHARE, Metric.CPU_WITHOUT_JIT));
     }
@@ -29,6 +29,11 @@ final class Report {
 
     void addWarmUp(String interval, Side side, Map<Metric, Double> figures) {
         progress(warmUp.add(interval, 1, side, figures));
+    }
+
+    void addEvictions(String row, Side side, int count) {
+        rows.add(row, 0, side, Map.of(Metric.EVICTIONS, (double) count));
+        progress(row + " " + side + ": " + count + " " + Metric.EVICTIONS);
     }
 
     String markdown() {

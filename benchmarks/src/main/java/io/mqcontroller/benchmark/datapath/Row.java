@@ -1,6 +1,7 @@
 package io.mqcontroller.benchmark.datapath;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Lists the rows of the table, in the order in which they run. The third replica joins while the commit log is still short, and
@@ -20,6 +21,8 @@ enum Row {
     MANY_QUEUES(Stage.ASYNC_FLUSH, Workload.BASE),
     SYNC_FLUSH(Stage.SYNC_FLUSH, Workload.BASE),
     SYNC_FLUSH_1(Stage.SYNC_FLUSH, Workload.BASE.oneInFlight()),
+    RECOMMENDED(Stage.RECOMMENDED, Workload.BASE),
+    RECOMMENDED_1(Stage.RECOMMENDED, Workload.BASE.oneInFlight()),
     // A fixed rate leaves the same share of the machine to the replication of each side.
     CATCH_UP(Stage.REPLACEMENT, Workload.BASE.withRate(1_000)),
     PROMOTION(Stage.REPLACEMENT, Workload.BASE);
@@ -28,7 +31,15 @@ enum Row {
     enum Stage {
         ASYNC_FLUSH,
         SYNC_FLUSH,
-        REPLACEMENT
+        RECOMMENDED,
+        REPLACEMENT;
+
+        Row firstRow() {
+            return Stream.of(Row.values())
+                    .filter(row -> row.stage == this)
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     final Stage stage;
@@ -44,7 +55,7 @@ enum Row {
     }
 
     int replicas() {
-        return this == THREE_REPLICAS ? 3 : 2;
+        return this == THREE_REPLICAS || stage == Stage.RECOMMENDED ? 3 : 2;
     }
 
     @Override

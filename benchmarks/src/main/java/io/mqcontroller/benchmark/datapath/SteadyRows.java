@@ -1,8 +1,10 @@
 package io.mqcontroller.benchmark.datapath;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -27,20 +29,39 @@ final class SteadyRows {
     }
 
     void run(List<Row> rows) throws IOException, InterruptedException {
-        groups.forEach(group -> group.resize(2));
+        Row first = rows.get(0).stage.firstRow();
+        groups.forEach(group -> group.resize(first.replicas()));
         for (Group group : groups) {
             sampler.prepare(group, Workload.BASE);
             group.settle();
         }
-        for (Group group : groups) {
-            warmUp(group, rows.get(0).stage == Row.Stage.SYNC_FLUSH ? Row.SYNC_FLUSH : Row.ALL_ACK);
-        }
+        countEvictions(first + " warm-up", () -> {
+            for (Group group : groups) {
+                warmUp(group, first);
+            }
+        });
         for (Row row : rows) {
             if (row == Row.IDLE) {
                 measureIdle();
             } else {
-                measure(row);
+                groups.forEach(group -> group.resize(row.replicas()));
+                countEvictions(row.toString(), () -> measure(row));
             }
+        }
+    }
+
+    private interface Phase {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Includes discarded samples and the other sides' turns, and reports the count even if the evictions make the phase fail. */
+    private void countEvictions(String row, Phase phase) throws IOException, InterruptedException {
+        Map<Group, GroupView> before = new LinkedHashMap<>();
+        groups.forEach(group -> before.put(group, group.awaitInSync()));
+        try {
+            phase.run();
+        } finally {
+            before.forEach((group, full) -> report.addEvictions(row, group.side(), group.evictionsSince(full)));
         }
     }
 
@@ -57,8 +78,6 @@ final class SteadyRows {
 
     private void measure(Row row) throws IOException, InterruptedException {
         Workload workload = row == Row.MANY_QUEUES ? row.workload.withQueues(options.queues) : row.workload;
-        groups.forEach(group -> group.resize(row.replicas()));
-        groups.forEach(Group::awaitInSync);
         for (Group group : groups) {
             if (row.allAck() != allAck) {
                 switchAllAck(group, row.allAck());

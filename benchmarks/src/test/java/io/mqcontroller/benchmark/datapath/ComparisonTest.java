@@ -43,6 +43,18 @@ class ComparisonTest {
     }
 
     @Test
+    void evictionsAreShownEvenIfThereWereNone() {
+        Report report = new Report(SIDES);
+        SIDES.forEach(side -> report.addEvictions("quiet", side, 0));
+        report.addEvictions("loaded", Side.UNMODIFIED, 1);
+        report.addEvictions("loaded", Side.AGENT, 2);
+
+        assertEquals(
+                List.of("| quiet | evictions | 0 | 0 | – |", "| loaded | evictions | 1 | 2 | – |"),
+                report.markdown().strip().lines().skip(2).toList());
+    }
+
+    @Test
     void sampleLineHasTheFiguresThatTheTableOmits() {
         assertEquals(
                 "base #3 agent: 12.5 JIT % of CPU",

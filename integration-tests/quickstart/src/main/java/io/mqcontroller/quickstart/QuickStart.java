@@ -16,9 +16,11 @@ import io.mqcontroller.it.process.Product;
 import java.util.List;
 
 /**
- * Three controllers, a name server and two real brokers on this machine; a real producer sends all the time while the master
+ * Three controllers, a name server and real brokers on this machine; a real producer sends all the time while the master
  * is killed, and, where the brokers have the agent, while the next one is frozen. Shows who was master, when it was noticed,
  * who was elected, when messages were taken again, and that none is lost. Exit code 0 if all went well.
+ *
+ * <p>There are two unmodified brokers, or three with the agent and the recommended settings.
  */
 public final class QuickStart {
     private static final String TOPIC = "quickstart";
@@ -44,14 +46,11 @@ public final class QuickStart {
 
     private boolean run() throws InterruptedException {
         timeline.say(
-                "starting 3 controllers, a name server and 2 Apache RocketMQ %s brokers%s (all-ack)",
-                Checkout.NEWEST_RELEASE, agents ? " with the agent" : "");
-        try (TestCluster cluster = TestCluster.of("quickstart")
-                .kind(ControllerKind.OURS)
-                .agents(agents ? 2 : 0)
-                .brokerKey("allAckInSyncStateSet", "true")
-                .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
-                .start()) {
+                "starting 3 controllers, a name server and %d Apache RocketMQ %s brokers %s",
+                agents ? 3 : 2,
+                Checkout.NEWEST_RELEASE,
+                agents ? "with the agent (conf/broker-safe.conf)" : "(all-ack)");
+        try (TestCluster cluster = settings().start()) {
             showGroup(cluster, cluster.awaitAllInSync());
             boolean allWell = failOverUnderLoad(cluster);
             if (keep) {
@@ -63,6 +62,13 @@ public final class QuickStart {
             timeline.say("stopping everything");
             return allWell;
         }
+    }
+
+    private TestCluster.Builder settings() {
+        TestCluster.Builder builder = TestCluster.of("quickstart").kind(ControllerKind.OURS);
+        return agents
+                ? builder.recommended()
+                : builder.brokerKey("allAckInSyncStateSet", "true").brokerKey("haMaxTimeSlaveNotCatchup", "4000");
     }
 
     private boolean failOverUnderLoad(TestCluster cluster) {

@@ -28,7 +28,7 @@ public record GroupCheck(Duration maxAge, long maxBehind) {
             case NO_MASTER ->
                 troubles.add(
                         GroupReports.hasLiveMaster(group)
-                                ? GroupReports.replicaProblem(group).getText()
+                                ? "the group " + GroupReports.withoutName(group, GroupReports.replicaProblem(group))
                                 : "the group has no live master");
             default -> {
                 // Its replicas tell.

@@ -148,11 +148,15 @@ public final class GroupReports {
         if (!group.hasProblem()) {
             return Cell.of(Table.NOTHING);
         }
-        String text = group.getProblem().getText();
-        String name = Groups.name(group.getGroup()) + " ";
         return Cell.of(
-                text.startsWith(name) ? text.substring(name.length()) : text,
+                withoutName(group, group.getProblem()),
                 Problems.toneOf(group.getProblem().getSeverity()));
+    }
+
+    static String withoutName(GroupDetails group, GroupProblem problem) {
+        String text = problem.getText();
+        String name = Groups.name(group.getGroup()) + " ";
+        return text.startsWith(name) ? text.substring(name.length()) : text;
     }
 
     /** Whether an operator should look at it. */

@@ -85,6 +85,7 @@ class GroupAssessmentTest {
         agents.inSync("g", 1);
         agents.pass(2_000);
         ctl.expect(1, "health", "accepts no writes");
+        ctl.expect(1, "group check g", "C/g: the group accepts no writes");
         ctl.expect(
                 0, "group describe g", "accepts no writes: 1 of 2 required replicas in sync", "TooFewInSyncReplicas");
         ctl.expect(0, "group list -o json", "\"acceptsWrites\" : false");

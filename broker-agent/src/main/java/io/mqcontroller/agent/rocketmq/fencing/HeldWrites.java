@@ -68,7 +68,8 @@ public final class HeldWrites {
     /** @param release serves or rejects the write; must not throw */
     synchronized Outcome offer(long bytes, Runnable release) {
         long arrivedMs = nowMs.getAsLong();
-        if (!admission.holds(arrivedMs, arrivedMs)) {
+        boolean waits = releasing ? admission.keepsOrder(arrivedMs) : admission.holds(arrivedMs, arrivedMs);
+        if (!waits) {
             return Outcome.NOT_HELD;
         }
         if (queuedBytes + bytes > MAX_BYTES) {

@@ -45,6 +45,7 @@ class AdmittingProcessorTest {
         leadWith(1L);
         send("second");
         leadWith(1L, 2L);
+        nowMs += WriteAdmission.HOLD_MS;
         send("third");
         assertEquals(List.of(), responses());
 

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.companion;
 
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -50,6 +51,15 @@ public final class PortForwarder implements AutoCloseable {
     private PortForwarder(Selector selector, ServerSocketChannel port) {
         this.selector = selector;
         this.port = port;
+    }
+
+    /** Loads the classes and native libraries that {@link #open} needs. */
+    public static void prepare() {
+        try {
+            open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).close();
+        } catch (IOException noLoopback) {
+            // The first real call is only slower then.
+        }
     }
 
     /** @throws IOException when the port can't be had: another process listens there */

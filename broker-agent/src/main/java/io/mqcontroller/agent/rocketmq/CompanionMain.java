@@ -46,9 +46,11 @@ public final class CompanionMain {
     /** @param args the file that is there for as long as nobody else wants the port, and that of the broker's pulse */
     public static void main(String[] args) throws IOException, InterruptedException {
         EndReport.prepare();
+        PortForwarder.prepare();
         // TLS takes half a second to set up.
         Map<LastWill.Login, ControllerAccess> access = new ConcurrentHashMap<>();
         AtomicReference<LastWill> newest = new AtomicReference<>();
+        Path processFile = Path.of(args[0]);
         Path memory = Path.of(args[1]);
         Pulse pulse = Pulse.open(memory);
         Files.delete(memory); // which both have open
@@ -59,15 +61,30 @@ public final class CompanionMain {
                         pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say));
         Thread rehearsal = start("rehearsal", new Rehearsal(newest::get, access::get, CompanionMain::say));
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
-                    access.computeIfAbsent(each.login(), CompanionMain::accessBy);
-                    newest.set(each);
-                })
-                .filter(last -> last.masterEpoch() > 0);
+            access.computeIfAbsent(each.login(), CompanionMain::accessBy);
+            newest.set(each);
+        });
+        boolean wasMaster = will.isPresent() && will.get().masterEpoch() > 0;
+        // Before anything else: every send fails for as long as the port is closed.
+        Optional<PortForwarder> port =
+                wasMaster && Files.exists(processFile) ? takePort(will.get().port()) : Optional.empty();
         watch.interrupt();
         rehearsal.interrupt();
-        if (will.isPresent()) {
-            carryOut(will.get(), access.get(will.get().login()), Path.of(args[0]));
+        if (wasMaster) {
+            carryOut(will.get(), access.get(will.get().login()), processFile, port);
         }
+    }
+
+    /** The kernel closes the broker's files one after the other, so the port may outlast the pipe by a moment. */
+    private static Optional<PortForwarder> takePort(LastWill.Port port) throws InterruptedException {
+        for (int waitedMs = 0; port.relayMs() > 0 && waitedMs < TURN_MS; waitedMs++) {
+            Optional<PortForwarder> taken = open(port, false);
+            if (taken.isPresent()) {
+                return taken;
+            }
+            Thread.sleep(1);
+        }
+        return Optional.empty();
     }
 
     private static Thread start(String name, Runnable work) {
@@ -77,11 +94,12 @@ public final class CompanionMain {
         return thread;
     }
 
-    private static void carryOut(LastWill will, ControllerAccess access, Path processFile)
+    private static void carryOut(
+            LastWill will, ControllerAccess access, Path processFile, Optional<PortForwarder> taken)
             throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
         boolean relays = will.port().relayMs() > 0;
-        Optional<PortForwarder> port = Optional.empty();
+        Optional<PortForwarder> port = taken;
         Optional<String> master = Optional.empty();
         try (EndReport report = new EndReport(will, access)) {
             report.send(); // first, for the election waits for it
@@ -97,7 +115,6 @@ public final class CompanionMain {
                     return;
                 }
                 if (relays && port.isEmpty()) {
-                    // The kernel closes the broker's files one after the other, and the pipe to here before the port.
                     port = open(will.port(), turn == 0);
                     pass(port, master);
                 }

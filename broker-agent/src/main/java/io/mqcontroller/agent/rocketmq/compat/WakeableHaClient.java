@@ -42,6 +42,8 @@ public abstract class WakeableHaClient extends AutoSwitchHAClient {
 
     @Override
     public boolean connectMaster() throws IOException {
+        // Clears a wake-up from before this thread started; see wakeup().
+        StoreInternals.selectorOf(this).selectNow();
         return interruptibly(super::connectMaster);
     }
 

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
+import io.mqcontroller.agent.rocketmq.fencing.SendThreads;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
@@ -76,11 +77,12 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     void admitWrites(HeldWrites held, WritesInProgress writes, Supplier<CommitRule> rule) {
         int[] codes = IntStream.concat(ClientRequests.writeCodes(), IntStream.of(AgentRequest.RESEND_STORE.code()))
                 .toArray();
+        ExecutorService sends = new SendThreads(broker.getSendMessageExecutor(), held);
         for (RemotingServer port : ports()) {
             for (int code : codes) {
                 Pair<NettyRequestProcessor, ExecutorService> served = port.getProcessorPair(code);
                 if (served != null) {
-                    ExecutorService threads = served.getObject2();
+                    ExecutorService threads = AdmittingProcessor.SENDS.contains(code) ? sends : served.getObject2();
                     port.registerProcessor(
                             code, new AdmittingProcessor(served.getObject1(), threads, held, writes, rule), threads);
                 }

@@ -30,7 +30,7 @@ public record AdmittingProcessor(
         Supplier<CommitRule> rule)
         implements NettyRequestProcessor {
     /** These keep their order. The other requests block a thread until they are replicated, so they return to their own threads. */
-    private static final Set<Integer> SENDS =
+    public static final Set<Integer> SENDS =
             Set.of(RequestCode.SEND_MESSAGE, RequestCode.SEND_MESSAGE_V2, RequestCode.SEND_BATCH_MESSAGE);
 
     private static final int FIELD_OVERHEAD_BYTES = 128;

@@ -65,17 +65,21 @@ public final class HeldWrites {
         return !releasing && writable.getAsBoolean();
     }
 
+    /** Whether a write that cannot pass now is queued. */
+    synchronized boolean takesWrites() {
+        long arrivedMs = nowMs.getAsLong();
+        return releasing ? admission.keepsOrder(arrivedMs) : admission.holds(arrivedMs, arrivedMs);
+    }
+
     /** @param release serves or rejects the write; must not throw */
     synchronized Outcome offer(long bytes, Runnable release) {
-        long arrivedMs = nowMs.getAsLong();
-        boolean waits = releasing ? admission.keepsOrder(arrivedMs) : admission.holds(arrivedMs, arrivedMs);
-        if (!waits) {
+        if (!takesWrites()) {
             return Outcome.NOT_HELD;
         }
         if (queuedBytes + bytes > MAX_BYTES) {
             return Outcome.FULL;
         }
-        queue.add(new Held(arrivedMs, bytes, release));
+        queue.add(new Held(nowMs.getAsLong(), bytes, release));
         queuedBytes += bytes;
         if (!releasing) {
             releasing = true;

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.WriteAdmission;
@@ -12,6 +13,9 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -111,6 +115,17 @@ class AdmittingProcessorTest {
         nowMs += WriteAdmission.HOLD_MS;
         runTasks();
         assertEquals(List.of("after it", "before the lease"), responses());
+    }
+
+    @Test
+    void sendsBypassRocketMqsPoolOnlyWhileTheyAreHeld() throws Exception {
+        ExecutorService rejecting = Executors.newCachedThreadPool();
+        rejecting.shutdown();
+        SendThreads threads = new SendThreads(rejecting, held);
+        threads.submit(() -> {}).get();
+        leadWith(1L, 2L);
+        assertThrows(RejectedExecutionException.class, () -> threads.submit(() -> {}));
+        threads.shutdown();
     }
 
     private void leadWith(Long... members) {

@@ -1,0 +1,40 @@
+package io.mqcontroller.agent.rocketmq.fencing;
+
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs sends on one thread while they are being held, and otherwise on RocketMQ's pool. A former master forwards its waiting sends in
+ * a burst, which the pool would reorder before they reach {@link HeldWrites}.
+ */
+@NullMarked
+public final class SendThreads extends ThreadPoolExecutor {
+    /** The default capacity of RocketMQ's own queue. */
+    private static final int MAX_QUEUED = 10_000;
+
+    private final ExecutorService pool;
+    private final HeldWrites held;
+
+    public SendThreads(ExecutorService pool, HeldWrites held) {
+        super(
+                0,
+                1,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(MAX_QUEUED),
+                BrokerAgent.daemons("mqagent-held-sends"));
+        this.pool = pool;
+        this.held = held;
+    }
+
+    /** The only method that RocketMQ's server calls. */
+    @Override
+    public Future<?> submit(Runnable send) {
+        return !held.isOpen() && held.takesWrites() ? super.submit(send) : pool.submit(send);
+    }
+}

@@ -4,6 +4,8 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.remoting.RemotingClient;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -79,9 +81,23 @@ public final class EventRunner {
     }
 
     private void strike(Broker broker, Fault fault) {
+        boolean wasMaster = broker == servers.master();
         fault.strike(broker);
+        if (wasMaster && fault == Fault.KILLED) {
+            // Until then the kernel refuses connections, and no process could hold a send.
+            servers.await("the companion has the master's port", 10, () -> acceptsConnections(broker));
+        }
         struckMs = System.currentTimeMillis();
         cluster.awaitContinuesWithout(broker);
+    }
+
+    private static boolean acceptsConnections(Broker broker) {
+        try {
+            new RemotingClient(broker.address()).close();
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     private void restartMaster() {

@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs sends on one thread while they are being held, and otherwise on RocketMQ's pool. A former master forwards its waiting sends in
- * a burst, which the pool would reorder before they reach {@link HeldWrites}.
+ * Runs sends on one thread for as long as they may be held, and otherwise on RocketMQ's pool. A former master forwards its waiting sends in
+ * a burst, which the pool would reorder before they reach {@link HeldWrites}. It would also reject those that queue for 200 ms
+ * while a new master loads its classes.
  */
 @NullMarked
 public final class SendThreads extends ThreadPoolExecutor {
@@ -35,6 +36,6 @@ public final class SendThreads extends ThreadPoolExecutor {
     /** The only method that RocketMQ's server calls. */
     @Override
     public Future<?> submit(Runnable send) {
-        return !held.isOpen() && held.takesWrites() ? super.submit(send) : pool.submit(send);
+        return held.takesWrites() ? super.submit(send) : pool.submit(send);
     }
 }

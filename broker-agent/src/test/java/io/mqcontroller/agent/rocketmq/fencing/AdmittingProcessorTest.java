@@ -118,12 +118,13 @@ class AdmittingProcessorTest {
     }
 
     @Test
-    void sendsBypassRocketMqsPoolOnlyWhileTheyAreHeld() throws Exception {
+    void sendsBypassRocketMqsPoolOnlyWhileTheyMayBeHeld() throws Exception {
         ExecutorService rejecting = Executors.newCachedThreadPool();
         rejecting.shutdown();
         SendThreads threads = new SendThreads(rejecting, held);
-        threads.submit(() -> {}).get();
         leadWith(1L, 2L);
+        threads.submit(() -> {}).get();
+        nowMs += WriteAdmission.HOLD_MS;
         assertThrows(RejectedExecutionException.class, () -> threads.submit(() -> {}));
         threads.shutdown();
     }

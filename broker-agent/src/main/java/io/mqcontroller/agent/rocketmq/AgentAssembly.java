@@ -117,11 +117,8 @@ final class AgentAssembly {
                 config.relaySendsAtStopMs());
         tables = new BrokerTables(
                 broker, files, this::isMaster, () -> ReplicatedQueues.of(store).compareNow());
-        replication = new ConfirmedHaService(
-                this::checkSlavesSoon,
-                master -> new ReplicaLog(client(), GroupIdentity.of(names), master, REPLICA_LOG_TIMEOUT_MS),
-                this::isInSyncStateSet,
-                tables.topicGuard());
+        replication =
+                new ConfirmedHaService(this::checkSlavesSoon, this::logOf, this::isInSyncStateSet, tables.topicGuard());
         held = new HeldWrites(
                 () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -175,6 +172,10 @@ final class AgentAssembly {
                         damageReports,
                         new BrokerLog()),
                 config.logComparisonBytesPerSecond()));
+    }
+
+    private ReplicaLog logOf(String address) {
+        return new ReplicaLog(client(), GroupIdentity.of(broker.getBrokerConfig()), address, REPLICA_LOG_TIMEOUT_MS);
     }
 
     private RemotingClient client() {
@@ -283,6 +284,9 @@ final class AgentAssembly {
         extent.start();
         losses.start();
         agent.start();
+        BrokerAgent.daemons("mqagent-warm-up")
+                .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
+                .start();
         if (config.companion()) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
         }

@@ -1,0 +1,27 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import org.apache.rocketmq.broker.out.BrokerOuterAPI;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sends a starting broker the requests that joining slaves send to a master. A slave serves no requests, so its TLS, authentication and
+ * serializers would otherwise first run at its promotion, while sends wait for those slaves.
+ *
+ * @param ownLog this broker's commit log, read through its port
+ */
+@NullMarked
+record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLog) implements Runnable {
+    @Override
+    public void run() {
+        try {
+            ownLog.leads();
+            client.getAllDelayOffset(ownAddress);
+            client.getAllTopicConfig(ownAddress);
+            client.getAllSubscriptionGroupConfig(ownAddress);
+            ownLog.epochs();
+        } catch (Exception e) {
+            new BrokerLog().info("the warm-up ended early, so the first promotion may be slower: " + e);
+        }
+    }
+}

@@ -410,6 +410,8 @@ class KnownIssuesIT {
                     0, group.client().alter(group.name(), 1, before.masterEpoch(), List.of(1L, 2L), before.setEpoch()));
 
             try (RemotingClient asked = new RemotingClient(old.address())) {
+                // The freeze can outlast the time that a connection has for its first request.
+                asked.call(ControllerClient.GET_METADATA_INFO, Map.of(), "", 10_000);
                 old.process().freeze();
                 int opaque = asked.send(ControllerClient.GET_REPLICA_INFO, Map.of("brokerName", group.name()), "");
                 GroupView now = electElsewhere(old, group.name());

@@ -33,13 +33,14 @@ class BackupIT extends UpgradeScenario {
         try (Traffic traffic = new Traffic(folder, nameServer.address(), "orders")) {
             await("messages flow", () -> traffic.acknowledged() > 500);
             traffic.stopSending();
+            // The difference is 0 too while the group has no offsets yet.
+            await("all is consumed", () -> traffic.missing().isEmpty());
             await("all is consumed, and the broker knows it", () -> admin.run(
                             "consumerProgress", "-g", "reader-of-orders")
                     .contains("Diff Total: 0"));
             // A send that timed out may be stored too.
             before = storedKeys();
             assertTrue(before.size() >= traffic.acknowledged());
-            assertEquals(Set.of(), traffic.missing());
         }
 
         long master = group(view -> true).master().orElseThrow();

@@ -1,6 +1,5 @@
 package io.mqcontroller.it.scenario;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
@@ -49,9 +48,9 @@ class DledgerUpgradeIT extends UpgradeScenario {
         AdminTool admin = new AdminTool(VERSION, folder, nameServer.address());
         forbidWrites(dledger);
         await("producers have noticed", traffic::isRefused);
+        await("all is consumed", () -> traffic.missing().isEmpty());
         await("all is consumed, as mqadmin sees it", () -> admin.run("consumerProgress", "-g", "reader-of-orders")
                 .contains("Diff Total: 0"));
-        assertTrue(traffic.missing().isEmpty());
         dledger.process().terminate(60);
         emptyButForTopicsAndGroups(dledger);
 

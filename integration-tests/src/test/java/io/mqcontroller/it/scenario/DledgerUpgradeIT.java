@@ -1,6 +1,5 @@
 package io.mqcontroller.it.scenario;
 
-
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.load.Traffic;

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
@@ -14,7 +15,7 @@ record BrokerQueueHost(Supplier<RemotingClient> client, BrokerTables tables) imp
 
     @Override
     public RemotingCommand call(String address, RemotingCommand request) throws Exception {
-        return client.get().invokeSync(address, request, TIMEOUT_MS);
+        return new Peer(client.get(), address, TIMEOUT_MS).call(request);
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.mqcontroller.agent.rocketmq.admission;
 
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.ChannelHandlerContext;
 import org.apache.rocketmq.remoting.RemotingClient;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -30,7 +30,7 @@ public record CredentialsQuestion(BrokerCredentials own) implements NettyRequest
     public static Answer ask(RemotingClient client, GroupIdentity group, String address) {
         try {
             RemotingCommand response =
-                    client.invokeSync(address, group.request(AgentRequest.AUTHENTICATES.code()), TIMEOUT_MS);
+                    new Peer(client, address, TIMEOUT_MS).call(group.request(AgentRequest.AUTHENTICATES.code()));
             if (response.getCode() == ResponseCode.SUCCESS && response.getExtFields() != null) {
                 return Boolean.parseBoolean(response.getExtFields().get(FIELD))
                         ? Answer.AUTHENTICATES
@@ -39,7 +39,7 @@ public record CredentialsQuestion(BrokerCredentials own) implements NettyRequest
             return AgentRequestAuthorization.mayLackAgent(response.getCode())
                     ? Answer.CANNOT_AUTHENTICATE
                     : Answer.NONE;
-        } catch (RemotingException e) {
+        } catch (Peer.UnreachableException e) {
             return Answer.NONE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

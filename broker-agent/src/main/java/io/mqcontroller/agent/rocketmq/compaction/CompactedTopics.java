@@ -3,7 +3,6 @@ package io.mqcontroller.agent.rocketmq.compaction;
 import io.mqcontroller.agent.rocketmq.compat.CompactionInternals;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -58,7 +57,7 @@ public final class CompactedTopics {
                 id -> new MasterPulls(store, host, masterAddress, id),
                 () -> host.hasAllTopics() && queues.problem().isEmpty(),
                 store::isShutdown);
-        BrokerAgent.daemons("mqagent-copy-compacted").newThread(follower).start();
+        follower.start();
     }
 
     /** Why consumers of a compacted topic might get other messages from this slave than from its master. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -20,7 +19,7 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
  * Compares a slave's compaction logs with those of one master, and copies the logs that differ. It compares each log once, and again only
  * when the log disagrees with its consume queue.
  */
-final class CompactionFollower implements Runnable {
+final class CompactionFollower {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long PERIOD_MS = 500;
     private static final long NOT_READY_MS = 20;
@@ -34,9 +33,10 @@ final class CompactionFollower implements Runnable {
     private final Map<QueueId, LogState> accepted = new ConcurrentHashMap<>();
 
     private final Map<QueueId, String> copying = new ConcurrentHashMap<>();
-    private final Semaphore wakeUps = new Semaphore(0);
+    private final FollowerLoop loop =
+            new FollowerLoop("mqagent-copy-compacted", "the comparison of compaction logs", PERIOD_MS);
+    private long retryMs = PERIOD_MS;
     private volatile boolean compared;
-    private volatile boolean ended;
 
     CompactionFollower(
             AgentCompactionStore logs,
@@ -71,30 +71,27 @@ final class CompactionFollower implements Runnable {
 
     /** No log is replaced after this call, unless its replacement is under way. */
     void end() {
-        ended = true;
-        wakeUps.release();
+        loop.end();
     }
 
     private boolean isEnded() {
-        return ended || storeIsClosed.getAsBoolean();
+        return loop.isEnded() || storeIsClosed.getAsBoolean();
     }
 
-    @Override
-    public void run() {
-        long retryMs = PERIOD_MS;
-        while (!isEnded()) {
-            long pauseMs = NOT_READY_MS;
-            if (queuesAreEqual.getAsBoolean()) {
-                // A copy that fails near its end must not keep both brokers busy.
-                retryMs = round() ? PERIOD_MS : Math.min(MAX_RETRY_MS, 2 * retryMs);
-                pauseMs = retryMs;
-            }
-            try {
-                wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                return;
-            }
+    void start() {
+        loop.start(this::roundIfReady, failure -> compared = false);
+    }
+
+    private long roundIfReady() {
+        if (storeIsClosed.getAsBoolean()) {
+            loop.end();
         }
+        if (loop.isEnded() || !queuesAreEqual.getAsBoolean()) {
+            return NOT_READY_MS;
+        }
+        // A copy that fails near its end must not keep both brokers busy.
+        retryMs = round() ? PERIOD_MS : Math.min(MAX_RETRY_MS, 2 * retryMs);
+        return retryMs;
     }
 
     /** Returns false if a copy has failed. */

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -80,15 +80,11 @@ public final class DamageReports implements NettyRequestProcessor {
 
     private static RemotingCommand send(RemotingClient client, SlaveRole role, RemotingCommand request)
             throws IOException, InterruptedException {
-        try {
-            RemotingCommand answer = client.invokeSync(role.masterAddress(), request, TIMEOUT_MS);
-            if (answer.getCode() != ResponseCode.SUCCESS || answer.getExtFields() == null) {
-                throw new IOException(role.masterAddress() + " answers " + answer.getCode() + " " + answer.getRemark());
-            }
-            return answer;
-        } catch (RemotingException e) {
-            throw new IOException(role.masterAddress() + " does not answer: " + e.getMessage(), e);
+        RemotingCommand answer = new Peer(client, role.masterAddress(), TIMEOUT_MS).call(request);
+        if (answer.getCode() != ResponseCode.SUCCESS || answer.getExtFields() == null) {
+            throw new Peer.RejectedException(role.masterAddress(), answer);
         }
+        return answer;
     }
 
     @Override

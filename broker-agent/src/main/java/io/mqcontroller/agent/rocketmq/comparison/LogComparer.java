@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.comparison.LogCondition;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
@@ -33,7 +33,6 @@ public final class LogComparer implements AutoCloseable {
     /** More often than a master forgets what it was told. */
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    private static final long AFTER_FAILURE_MS = 2_000;
     private static final long TIMEOUT_MS = 10_000;
     /** How long it takes at most until a log is cut, or a file deleted, that was about to be. */
     private static final long SETTLES_WITHIN_MS = 500;
@@ -70,13 +69,11 @@ public final class LogComparer implements AutoCloseable {
     private final LogCondition condition = new LogCondition();
     private final DamageTracker damageTracker;
     private final ConcurrentLinkedQueue<ByteRange> foundByOthers = new ConcurrentLinkedQueue<>();
-    private final Semaphore woken = new Semaphore(0);
-    private final Thread thread = new Thread(this::run, "mqagent-compare");
+    private final FollowerLoop loop =
+            new FollowerLoop("mqagent-compare", "the comparison of commit logs", LONGEST_PAUSE_MS);
     private SlaveRole compared;
-    private String said = "";
     private volatile ComparisonOrder order = new ComparisonOrder(0, 0);
     private volatile LogComparison report;
-    private volatile boolean closed;
 
     /** @param bytesPerSecond that are read in the background */
     public LogComparer(Host host, long bytesPerSecond) {
@@ -89,12 +86,14 @@ public final class LogComparer implements AutoCloseable {
                 position.read());
         damageTracker = new DamageTracker(host, own, files, condition, plan::isJoining, this::publish);
         publish();
-        thread.setDaemon(true);
     }
 
     /** Starts the comparison. To be called when the store is loaded. */
     public void start() {
-        thread.start();
+        loop.start(this::round, failure -> {
+            condition.comparesWithMaster(false);
+            publish();
+        });
     }
 
     /** The progress and results so far. Any thread. */
@@ -114,7 +113,7 @@ public final class LogComparer implements AutoCloseable {
     public void order(ComparisonOrder wanted) {
         if (wanted.number() > order.number()) {
             order = wanted;
-            woken.release();
+            loop.wake();
         }
     }
 
@@ -122,52 +121,23 @@ public final class LogComparer implements AutoCloseable {
     public void foundByOther(ByteRange range) {
         if (foundByOthers.size() < MOST_FOUND_BY_OTHERS) {
             foundByOthers.add(range);
-            woken.release();
+            loop.wake();
         }
     }
 
     @Override
     public void close() {
-        closed = true;
-        woken.release();
+        loop.end();
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                long pauseMs = AFTER_FAILURE_MS;
-                try {
-                    pauseMs = turn();
-                    say("");
-                } catch (IOException | RuntimeException | InternalError e) {
-                    condition.comparesWithMaster(false);
-                    say(e.toString());
-                }
-                publish();
-                pause(pauseMs);
-            } catch (InterruptedException e) {
-                return;
-            }
-        }
+    private long round() throws IOException, InterruptedException {
+        long pauseMs = turn();
+        publish();
+        return Math.min(LONGEST_PAUSE_MS, pauseMs);
     }
 
     private void publish() {
         report = condition.report(plan, nowMs());
-    }
-
-    private void pause(long ms) throws InterruptedException {
-        if (woken.tryAcquire(Math.max(0, Math.min(LONGEST_PAUSE_MS, ms)), TimeUnit.MILLISECONDS)) {
-            woken.drainPermits();
-        }
-    }
-
-    /** Logs a problem once, not at each attempt. */
-    private void say(String problem) {
-        if (!problem.equals(said) && !closed) {
-            said = problem;
-            host.listener()
-                    .info(problem.isEmpty() ? "logs are compared again" : "logs are not compared now: " + problem);
-        }
     }
 
     /** Does what is due; returns for how long there is nothing to do after it. */

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.log;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.rocketmq.remoting.RemotingClient;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -193,12 +193,7 @@ public final class ReplicaLog implements MasterLog {
     }
 
     private byte[] ask(RemotingCommand request) throws IOException, InterruptedException {
-        RemotingCommand answer;
-        try {
-            answer = client.invokeSync(address, request, timeoutMs);
-        } catch (RemotingException e) {
-            throw new IOException(address + " does not answer: " + e.getMessage(), e);
-        }
+        RemotingCommand answer = new Peer(client, address, timeoutMs).call(request);
         if (answer.getCode() != ResponseCode.SUCCESS) {
             throw new RefusedException(
                     address + " answers " + answer.getCode() + " " + answer.getRemark(), answer.getCode());

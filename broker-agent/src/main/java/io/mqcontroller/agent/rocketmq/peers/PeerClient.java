@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
 import io.mqcontroller.agent.runtime.AgentRequest;
+import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,9 +10,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
  * Asks the agents of other replicas, through the client that the broker itself uses for calls to other brokers. That
@@ -52,14 +51,8 @@ public final class PeerClient {
         RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.LEASE_QUESTION.code(), null);
         request.setBody(question);
         try {
-            RemotingCommand response = client.get().invokeSync(address, request, timeoutMs);
-            if (response.getCode() == ResponseCode.SUCCESS && response.getBody() != null) {
-                answer.complete(response.getBody());
-            } else {
-                answer.completeExceptionally(new IllegalStateException(
-                        address + " answered " + response.getCode() + " " + response.getRemark()));
-            }
-        } catch (RemotingException | RuntimeException e) {
+            answer.complete(new Peer(client.get(), address, timeoutMs).fetch(request));
+        } catch (IOException | RuntimeException e) {
             answer.completeExceptionally(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,13 +2,13 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.io.DataInput;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** Requests the states and entries of a master's queues. Each call blocks. */
 record MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId) implements RebuildPlan.Source {
@@ -34,9 +34,6 @@ record MasterQueues(QueueHost host, String address, GroupIdentity group, long sl
     }
 
     private DataInput bodyOf(RemotingCommand response) throws IOException {
-        if (response.getCode() != ResponseCode.SUCCESS) {
-            throw new IOException(address + " responded " + response.getCode() + " " + response.getRemark());
-        }
-        return QueueProtocol.decode(response.getBody());
+        return QueueProtocol.decode(Peer.bodyOf(address, response));
     }
 }

@@ -1,10 +1,9 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.rocketmq.peers.JoinPace;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -14,7 +13,7 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Compares a slave's queues with those of one master four times a second, and has the queues that differ rebuilt. */
-final class QueueFollower implements Runnable {
+final class QueueFollower {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final String NOT_COMPARED = "its queues have not been compared with the master's yet";
     private static final long PERIOD_MS = 250;
@@ -36,8 +35,7 @@ final class QueueFollower implements Runnable {
     private final QueueScanner scanner;
     private final KnownStates known;
 
-    private final JoinPace pace = new JoinPace();
-    private final Semaphore wakeUps = new Semaphore(0);
+    private final FollowerLoop loop;
     private final AtomicLong requested = new AtomicLong(1);
     /** States for which the log has not been replicated yet; null: none. A slave that always lags still reaches them. */
     private Pending pending;
@@ -47,10 +45,8 @@ final class QueueFollower implements Runnable {
 
     private long comparedMark = SlaveComparisons.NO_MARK;
     private long repairRetryMs = RETRY_MS;
-    private String failure = "";
     private volatile long completed;
     private volatile String problem = NOT_COMPARED;
-    private volatile boolean ended;
 
     /** @param request the last call of {@link #compareNow} before the states were requested */
     private record Pending(QueueProtocol.States states, RebuildPlan.Source source, long request) {}
@@ -63,6 +59,8 @@ final class QueueFollower implements Runnable {
         repair = new QueueRepair(store, queues, maintenance, master.host());
         scanner = new QueueScanner(store::getConsumeQueueTable);
         known = new KnownStates(queues::view);
+        loop = new FollowerLoop(
+                "mqagent-compare-queues", "the comparison of queues with " + master.address(), RETRY_MS);
     }
 
     Optional<String> problem() {
@@ -72,7 +70,7 @@ final class QueueFollower implements Runnable {
     /** Starts a comparison with the master's queues as they are now. The result tells whether it has finished. */
     BooleanSupplier compareNow() {
         long request = requested.incrementAndGet();
-        wakeUps.release();
+        loop.wake();
         return () -> completed >= request;
     }
 
@@ -82,41 +80,19 @@ final class QueueFollower implements Runnable {
 
     /** No rebuild begins after this call. */
     void end() {
-        ended = true;
-        wakeUps.release();
+        loop.end();
     }
 
-    @Override
-    public void run() {
-        while (!ended) {
-            long pauseMs;
-            try {
-                pauseMs = round();
-                failure = "";
-            } catch (Exception | LinkageError | InternalError e) {
-                pending = null;
-                pauseMs = onFailure(e);
-            }
-            try {
-                if (wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS)) {
-                    wakeUps.drainPermits();
-                }
-            } catch (InterruptedException e) {
-                return;
-            }
-        }
+    void start() {
+        loop.start(this::round, this::onFailure);
     }
 
     /** A master that does not respond changes nothing about what is known of the queues. */
-    private long onFailure(Throwable cause) {
+    private void onFailure(Throwable cause) {
+        pending = null;
         if (problem.startsWith(NOT_COMPARED)) {
             problem = NOT_COMPARED + ": " + cause.getMessage();
         }
-        if (!ended && !cause.toString().equals(failure)) {
-            failure = cause.toString();
-            LOG.warn("agent: the queues could not be compared with those of {}: {}", master.address(), failure);
-        }
-        return pace.retryMs(RETRY_MS);
     }
 
     /** Returns the time until the next round. */
@@ -143,7 +119,7 @@ final class QueueFollower implements Runnable {
         pending = null;
         Optional<AdminQueues.Status> status = problem.isEmpty() ? Optional.empty() : admin.status();
         if (status.isEmpty()) {
-            maintenance.finishRebuild(() -> ended);
+            maintenance.finishRebuild(loop::isEnded);
             problem = "";
             completed = request;
             return UNSERVED_PERIOD_MS;
@@ -154,7 +130,7 @@ final class QueueFollower implements Runnable {
         if (store.getMaxPhyOffset() < catchUpTarget || !awaitDispatch(store.getConfirmOffset())) {
             return RETRY_MS;
         }
-        take(new Pending(admin.states(() -> ended), admin, request));
+        take(new Pending(admin.states(loop::isEnded), admin, request));
         return comparePending();
     }
 
@@ -173,7 +149,7 @@ final class QueueFollower implements Runnable {
         }
         Pending now = pending;
         pending = null;
-        maintenance.finishRebuild(() -> ended);
+        maintenance.finishRebuild(loop::isEnded);
         // The master waits for a new mark: to admit this slave to the SyncStateSet, or to confirm a deletion.
         boolean awaited = comparedMark != now.states().mark();
         // Only this scan finds a queue that came and went between two of the master's.
@@ -181,7 +157,7 @@ final class QueueFollower implements Runnable {
             scanner.scan(known::onOwnChange);
         }
         Optional<String> unrepaired = compareAndRepair(now);
-        if (ended) {
+        if (loop.isEnded()) {
             return 0;
         }
         if (unrepaired.isPresent()) {
@@ -201,8 +177,8 @@ final class QueueFollower implements Runnable {
 
     private boolean awaitDispatch(long position) throws IOException {
         long beganNanos = System.nanoTime();
-        while (!maintenance.dispatchUntil(position, () -> ended)) {
-            if (ended || System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(PERIOD_MS)) {
+        while (!maintenance.dispatchUntil(position, loop::isEnded)) {
+            if (loop.isEnded() || System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(PERIOD_MS)) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -216,7 +192,7 @@ final class QueueFollower implements Runnable {
         boolean first = true;
         for (Map<QueueId, QueueState> batch : repair.batches(known.different(comparison(with)))) {
             Optional<String> cause = firstDifference(batch, with);
-            if (cause.isPresent() && !ended) {
+            if (cause.isPresent() && !loop.isEnded()) {
                 problem = cause.get() + "; it is being rebuilt";
                 LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
                 if (!first) {
@@ -224,7 +200,7 @@ final class QueueFollower implements Runnable {
                     requestStates(false);
                 }
                 first = false;
-                String obstacle = repair.rebuild(batch, with.source(), comparison(with), () -> ended)
+                String obstacle = repair.rebuild(batch, with.source(), comparison(with), loop::isEnded)
                         .orElse("the rebuild did not fix it");
                 Optional<String> left = firstDifference(batch, with).map(difference -> difference + "; " + obstacle);
                 unrepaired = unrepaired.or(() -> left);

@@ -3,7 +3,6 @@ package io.mqcontroller.agent.rocketmq.queues;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.DataInput;
 import java.io.EOFException;
@@ -114,7 +113,7 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
 
     private synchronized void follow(MasterQueues master) {
         follower = new QueueFollower(store, queues, master, maintenance);
-        BrokerAgent.daemons("mqagent-compare-queues").newThread(follower).start();
+        follower.start();
     }
 
     private synchronized void compareAllAgain() {

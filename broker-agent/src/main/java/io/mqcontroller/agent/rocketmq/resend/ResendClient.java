@@ -2,15 +2,16 @@ package io.mqcontroller.agent.rocketmq.resend;
 
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.truncation.LogRecord;
 import io.mqcontroller.agent.truncation.ResendTarget;
+import io.mqcontroller.agent.truncation.ResendTarget.Receipt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
@@ -40,10 +41,9 @@ public record ResendClient(Supplier<RemotingClient> client, GroupIdentity group,
         request.setBody(ResendProtocol.encode(batch));
         RemotingCommand response;
         try {
-            response = client.get().invokeSync(address, request, TIMEOUT_MS);
-        } catch (RemotingException e) {
-            throw new IOException(
-                    "the master " + address + " does not respond; resend again to continue: " + e.getMessage(), e);
+            response = new Peer(client.get(), address, TIMEOUT_MS).call(request);
+        } catch (Peer.UnreachableException e) {
+            throw new IOException("the master " + e.getMessage() + "; resend again to continue", e);
         }
         if (AgentRequestAuthorization.mayLackAgent(response.getCode())) {
             throw new IOException("the master " + address + " needs this release's agent and this broker's credentials;"

@@ -1,0 +1,93 @@
+package io.mqcontroller.agent.rocketmq.peers;
+
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the rounds in which a slave replicates or compares one kind of state. Each loop has a thread of its own, so one kind never delays
+ * another. The thread is never interrupted, because that would close the store's file channels.
+ */
+@NullMarked
+public final class FollowerLoop {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    private final JoinPace pace = new JoinPace();
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final String threadName;
+    private final String activity;
+    private final long retryMs;
+    private String logged = "";
+    private volatile boolean ended;
+
+    /** Does the work that is due. */
+    public interface Round {
+        /** Returns the milliseconds until the next round. */
+        long run() throws Exception;
+    }
+
+    /** @param activity names the work in the broker's log, as in "the comparison of queues" */
+    public FollowerLoop(String threadName, String activity, long retryMs) {
+        this.threadName = threadName;
+        this.activity = activity;
+        this.retryMs = retryMs;
+    }
+
+    /** @param onFailure is called on the loop's thread after each failed round */
+    public void start(Round round, Consumer<Throwable> onFailure) {
+        BrokerAgent.daemons(threadName).newThread(() -> run(round, onFailure)).start();
+    }
+
+    /** Ends the current pause, or the next one if a round is running. */
+    public void wake() {
+        wakeUps.release();
+    }
+
+    /** Does not wait for the current round, which has to check {@link #isEnded} before it changes anything. */
+    public void end() {
+        ended = true;
+        wake();
+    }
+
+    public boolean isEnded() {
+        return ended;
+    }
+
+    private void run(Round round, Consumer<Throwable> onFailure) {
+        try {
+            while (!ended) {
+                if (wakeUps.tryAcquire(attempt(round, onFailure), TimeUnit.MILLISECONDS)) {
+                    wakeUps.drainPermits();
+                }
+            }
+        } catch (InterruptedException e) {
+            ended = true;
+        }
+    }
+
+    private long attempt(Round round, Consumer<Throwable> onFailure) throws InterruptedException {
+        try {
+            long pauseMs = round.run();
+            logOnce("");
+            return pauseMs;
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception | LinkageError | InternalError e) {
+            // A read of a mapped file that has been truncated throws InternalError.
+            onFailure.accept(e);
+            logOnce(e.toString());
+            return pace.retryMs(retryMs);
+        }
+    }
+
+    private void logOnce(String failure) {
+        if (!ended && !failure.equals(logged)) {
+            logged = failure;
+            LOG.warn("agent: {} {}", activity, failure.isEmpty() ? "works again" : "failed: " + failure);
+        }
+    }
+}

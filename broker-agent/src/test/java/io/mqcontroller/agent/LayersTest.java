@@ -87,6 +87,7 @@ class LayersTest {
                         ".forwarding",
                         ".fencing",
                         ".replication",
+                        ".positions",
                         ".compaction",
                         ".queues",
                         ".comparison",

@@ -24,6 +24,7 @@ import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
+import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
@@ -70,6 +71,7 @@ final class AgentAssembly {
     private final ScheduledExecutorService housekeeping =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-small-files"));
 
+    private final ServicePositions positions;
     private final MasterServices services;
     private final VirtualIp virtualIp;
     private final SmallFileSync smallFiles;
@@ -105,7 +107,8 @@ final class AgentAssembly {
         BrokerConfig names = broker.getBrokerConfig();
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         config = AgentConfig.of(host(), settings.properties());
-        services = new MasterServices(broker, writes);
+        positions = new ServicePositions(broker, store);
+        services = new MasterServices(broker, writes, positions);
         virtualIp = new VirtualIp(broker, ownAddress, config, permit);
         SyncedCopies files = new SyncedCopies(StoreFiles.of(settings.properties()));
         smallFiles = new SmallFileSync(files, housekeeping);
@@ -123,6 +126,7 @@ final class AgentAssembly {
                 () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-held-writes")));
+        replication.afterTruncation(positions::onTruncation);
         replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         roles = new StoreRoleSwitch(
@@ -140,6 +144,7 @@ final class AgentAssembly {
                 new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),
                 tables,
                 writes,
+                services,
                 held,
                 forwarding,
                 peers,
@@ -255,6 +260,10 @@ final class AgentAssembly {
 
     ReplicasManager replicasManager() {
         return new AgentReplicasManager(broker, ownAddress, agent, roles, this::takePortBack, this::stopAgent);
+    }
+
+    void onStoreLoaded() {
+        positions.onLoaded();
     }
 
     void schedulePeriodicTasks() {

@@ -55,6 +55,7 @@ final class AgentBrokerController extends BrokerController {
             return false;
         }
         TransactionThreads.replaceIn(this);
+        parts.onStoreLoaded();
         ReplicasManager stock = replicasManager;
         replicasManager = parts.replicasManager();
         replicasManager.setFenced(true);

@@ -12,6 +12,7 @@ import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
+import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
@@ -58,6 +59,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final LogExtentWatch extent;
     private final BrokerTables tables;
     private final WritesInProgress writes;
+    private final MasterServices services;
     private final HeldWrites held;
     private final ClientForwarding forwarding;
     private final PeerClient peers;
@@ -91,6 +93,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             Store parts,
             BrokerTables tables,
             WritesInProgress writes,
+            MasterServices services,
             HeldWrites held,
             ClientForwarding forwarding,
             PeerClient peers,
@@ -106,6 +109,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         extent = parts.extent();
         this.tables = tables;
         this.writes = writes;
+        this.services = services;
         this.held = held;
         this.forwarding = forwarding;
         this.peers = peers;
@@ -207,6 +211,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     public void awaitWritesEnd() {
         held.onDemotion();
         writes.awaitNoneOrThrow();
+        services.flush();
         tables.handOver();
     }
 
@@ -261,8 +266,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private Optional<String> problem() {
         SlaveRole following = roles.following();
         // In the order of cause and effect: the log needs access to the master, and the metadata waits for the log.
-        Optional<String> lag =
-                tables.accessProblem().or(replication::logProblem).or(tables::problem);
+        Optional<String> lag = tables.accessProblem()
+                .or(replication::logProblem)
+                .or(tables::problem)
+                .or(services::problem);
         if (following != null && lag.isPresent()) {
             return lag;
         }

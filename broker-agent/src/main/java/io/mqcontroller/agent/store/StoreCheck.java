@@ -5,7 +5,6 @@ import io.mqcontroller.proto.config.StoreFiles;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +38,9 @@ public final class StoreCheck {
             "transactionMetrics");
 
     private static final int PAGE_BYTES = 4096;
-    private static final int TIMER_LOG_END_AT = Long.BYTES;
+
+    /** Fourteen days of one-second slots, whatever the precision. */
+    private static final long TIMER_WHEEL_BYTES = 14L * 24 * 3600 * 32;
 
     private final StoreFiles store;
     private final List<Finding> findings = new ArrayList<>();
@@ -63,7 +64,7 @@ public final class StoreCheck {
         NEEDED_TABLES.forEach(name -> check.table(name, true));
         OTHER_TABLES.forEach(name -> check.table(name, false));
         check.checkpoint(store.root().resolve("checkpoint"), "the commit log is read again from its beginning");
-        check.timerCheckpoint();
+        check.timer();
         return List.copyOf(check.findings);
     }
 
@@ -192,19 +193,17 @@ public final class StoreCheck {
                 });
     }
 
-    /** Without its timer log, RocketMQ would continue at the checkpoint, and never schedule the earlier messages. */
-    private void timerCheckpoint() {
-        Path file = store.config().resolve("timercheck");
-        String consequence = "timed messages that the log still holds may be delivered again";
-        checkpoint(file, consequence);
-        if (Files.isRegularFile(file)
-                && filesIn(store.root().resolve("timerlog")).isEmpty()) {
-            byte[] content = read(file);
-            if (SmallFile.CHECKPOINT.isWhole(content)
-                    && ByteBuffer.wrap(content).getLong(TIMER_LOG_END_AT) > 0) {
-                add(file, Remedy.BEGIN_ANEW, "belongs to a timer log that is missing, and is reset: " + consequence);
-            }
+    private void timer() {
+        checkpoint(
+                store.config().resolve("timercheck"), "timed messages that the log still holds may be delivered again");
+        String rebuilt = "has the wrong length, and is rebuilt from the commit log";
+        Path wheel = store.root().resolve("timerwheel");
+        if (length(wheel) != 0 && length(wheel) != TIMER_WHEEL_BYTES) {
+            add(wheel, Remedy.BEGIN_ANEW, rebuilt);
         }
+        Path log = store.root().resolve("timerlog");
+        wrongLength(log, store.timerLogFileBytes())
+                .ifPresent(file -> add(log, Remedy.BEGIN_ANEW, "holds a file that " + rebuilt));
     }
 
     private void checkpoint(Path file, String consequence) {

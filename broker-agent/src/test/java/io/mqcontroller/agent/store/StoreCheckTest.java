@@ -8,7 +8,6 @@ import io.mqcontroller.agent.store.Finding.Remedy;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -61,22 +60,16 @@ class StoreCheckTest {
     }
 
     @Test
-    void aTimerCheckpointWithoutItsTimerLogIsReset() throws IOException {
-        Path checkpoint = root.resolve("config/timercheck");
-        Files.write(
-                checkpoint,
-                ByteBuffer.allocate(4096)
-                        .putLong(1)
-                        .putLong(2_600)
-                        .putLong(50)
-                        .putLong(50)
-                        .array());
+    void timerFilesOfTheWrongLengthAreSetAsideAndTheCheckpointStays() throws IOException {
         file("timerlog/00000000000000000000", 4096);
-        assertEquals(List.of(), StoreCheck.findings(store));
+        file("timerwheel", 4096);
 
-        Files.delete(root.resolve("timerlog/00000000000000000000"));
         StoreRepair.repair(StoreCheck.findings(store));
-        assertFalse(Files.exists(checkpoint));
+
+        assertEquals(List.of(), StoreCheck.findings(store));
+        for (String kept : List.of("timerlog.damaged-1", "timerwheel.damaged-1", "config/timercheck")) {
+            assertTrue(Files.exists(root.resolve(kept)), kept);
+        }
     }
 
     @Test

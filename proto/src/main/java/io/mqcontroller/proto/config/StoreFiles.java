@@ -23,10 +23,12 @@ public record StoreFiles(
         Path identity,
         Path epochs,
         long commitLogFileBytes,
-        long consumeQueueFileBytes) {
+        long consumeQueueFileBytes,
+        long timerLogFileBytes) {
     public static final long DEFAULT_COMMIT_LOG_FILE_BYTES = 1L << 30;
     static final long DEFAULT_CONSUME_QUEUE_FILE_BYTES = 6_000_000;
 
+    private static final long DEFAULT_TIMER_LOG_FILE_BYTES = 100L << 20;
     private static final int CONSUME_QUEUE_ENTRY_BYTES = 20;
 
     /**
@@ -51,7 +53,8 @@ public record StoreFiles(
                 path(conf.getProperty("storePathEpochFile", root + "/epochFileCheckpoint")),
                 commitLogFileBytes(conf),
                 // RocketMQ rounds up to whole entries.
-                (queueBytes + CONSUME_QUEUE_ENTRY_BYTES - 1) / CONSUME_QUEUE_ENTRY_BYTES * CONSUME_QUEUE_ENTRY_BYTES);
+                (queueBytes + CONSUME_QUEUE_ENTRY_BYTES - 1) / CONSUME_QUEUE_ENTRY_BYTES * CONSUME_QUEUE_ENTRY_BYTES,
+                bytes(conf, "mappedFileSizeTimerLog", DEFAULT_TIMER_LOG_FILE_BYTES));
     }
 
     /** The size of the commit log's files that this configuration asks for. */

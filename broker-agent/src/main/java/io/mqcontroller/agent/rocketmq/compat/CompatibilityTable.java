@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.PopAckConstants;
 import org.apache.rocketmq.common.constant.HAProxyConstants;
 import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.common.message.MessageConst;
@@ -29,6 +30,8 @@ import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.logfile.DefaultMappedFile;
+import org.apache.rocketmq.store.timer.TimerLog;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
  * Lists what the agent needs from RocketMQ. Ordinary calls need no row: {@link CompatibilityCheck} finds them in the agent's own
@@ -114,6 +117,11 @@ public final class CompatibilityTable {
 
         CLIENT_BOOTSTRAP("remoting/netty/NettyRemotingClient", "bootstrap", "Lio/netty/bootstrap/Bootstrap;"),
         TIMER_WRITE_TIME(TIMER, "currWriteTimeMs", "J"),
+        TIMER_READ_POSITION(TIMER, "currQueueOffset", "J"),
+        TIMER_SCHEDULED_POSITION(TIMER, "commitQueueOffset", "J"),
+        TIMER_UNSCHEDULED(TIMER, "enqueuePutQueue", "Ljava/util/concurrent/BlockingQueue;"),
+        REVIVAL_POSITION("broker/processor/PopReviveService", "reviveOffset", "J"),
+        BUFFERS_POPS(POP_BUFFER, "serving", "Z"),
         POPPED(POP_BUFFER, "buffer", CONCURRENT_MAP),
         POPPED_OFFSETS(POP_BUFFER, "commitOffsets", CONCURRENT_MAP),
         TRANSACTION_METRICS(
@@ -216,7 +224,9 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
-                    overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run"),
+                    overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
+                    overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
+                    overrides(ROCKETMQ + TIMER + "$TimerEnqueuePutService", "fetchAndPutTimerRequest"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
@@ -230,6 +240,7 @@ public final class CompatibilityTable {
     /** The services that the write permit recognises by their stack frames must still make these calls themselves. */
     static final List<Requirement> STACK_FRAMES = List.of(
             mentions(TIMER, "the call of", "putMessage"),
+            mentions("broker/transaction/queue/TransactionalOpBatchService", "the call of", "batchSendOpMessage"),
             mentions("broker/processor/PopReviveService", "the call of", "putMessageToSpecificQueue"),
             mentions(
                     "broker/transaction/TransactionalMessageCheckService",
@@ -301,6 +312,8 @@ public final class CompatibilityTable {
             constant(HA_CLIENT, "HANDSHAKE_HEADER_SIZE", AutoSwitchHAClient.HANDSHAKE_HEADER_SIZE),
             constant(HA_CONNECTION, "EPOCH_ENTRY_SIZE", AutoSwitchHAConnection.EPOCH_ENTRY_SIZE),
             constant("store/logfile/DefaultMappedFile", "OS_PAGE_SIZE", DefaultMappedFile.OS_PAGE_SIZE),
+            constant("store/timer/TimerLog", "UNIT_SIZE", TimerLog.UNIT_SIZE),
+            constant(TIMER, "MAGIC_DEFAULT", TimerMessageStore.MAGIC_DEFAULT),
             mentions(STORE_CONFIG, "the file", "commitlog", "epochFileCheckpoint", "brokerIdentity"),
             mentions(
                     "store/config/StorePathConfigHelper",
@@ -362,6 +375,9 @@ public final class CompatibilityTable {
                     "RMQ_SYS_TRANS_HALF_TOPIC",
                     "RMQ_SYS_TRANS_OP_HALF_TOPIC"),
             mentions(TIMER, "the topic", "rmq_sys_wheel_timer"),
+            constant(TIMER, "TIMER_TOPIC", TimerMessageStore.TIMER_TOPIC),
+            constant(TIMER, "TIMER_OUT_MS", TimerMessageStore.TIMER_OUT_MS),
+            constant("common/PopAckConstants", "REVIVE_GROUP", PopAckConstants.REVIVE_GROUP),
             constant(NAMES, "ALL_ACK_IN_SYNC_STATE_SET", MixAll.ALL_ACK_IN_SYNC_STATE_SET),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),

@@ -17,7 +17,6 @@ import java.util.function.BiFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
-import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.ServiceThread;
@@ -42,7 +41,6 @@ import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.RocksDBConsumeQueueStore;
 import org.apache.rocketmq.store.rocksdb.ConsumeQueueRocksDBStorage;
-import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /** Gives typed access to the hidden members of RocketMQ's broker, store and ports. Needed in all releases unless stated. */
 public final class StoreInternals {
@@ -173,19 +171,6 @@ public final class StoreInternals {
     @SuppressWarnings("unchecked") // The generic type of the field.
     public static Map<String, Map<Integer, Long>> pendingResets(ConsumerOffsetManager offsets) {
         return (Map<String, Map<Integer, Long>>) get(Hidden.PENDING_RESETS, offsets);
-    }
-
-    /** What is due before this time is delivered immediately from now on, and not put into the wheel. */
-    public static void advanceWriteTime(TimerMessageStore timer, long timeMs) {
-        if ((long) get(Hidden.TIMER_WRITE_TIME, timer) < timeMs) {
-            set(Hidden.TIMER_WRITE_TIME, timer, timeMs);
-        }
-    }
-
-    /** As RocketMQ does on a slave. */
-    public static void clear(PopBufferMergeService popped) {
-        ((Map<?, ?>) get(Hidden.POPPED, popped)).clear();
-        ((Map<?, ?>) get(Hidden.POPPED_OFFSETS, popped)).clear();
     }
 
     /** Deletes the offsets from RocksDB too. The method is protected before 5.4.0. */

@@ -2,8 +2,11 @@ package io.mqcontroller.agent.rocketmq.compat;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
+import java.util.Collection;
+import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.transaction.TransactionMetricsFlushService;
+import org.apache.rocketmq.broker.transaction.queue.MessageQueueOpContext;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalOpBatchService;
 
@@ -21,6 +24,22 @@ public final class TransactionThreads {
             StoreInternals.replaceThread(
                     Hidden.TRANSACTION_OUTCOMES, transactions, new OutcomeWriter(broker, transactions));
         }
+    }
+
+    /** Makes the buffered outcomes of transactions due, and returns whether all are stored. Does not block. */
+    public static boolean flushOutcomes(BrokerController broker) {
+        return writerOf(broker).map(OutcomeWriter::flush).orElse(true);
+    }
+
+    /** The check asks the producers for these outcomes again. */
+    public static void discardOutcomes(BrokerController broker) {
+        writerOf(broker).ifPresent(writer -> writer.buffers.clear());
+    }
+
+    private static Optional<OutcomeWriter> writerOf(BrokerController broker) {
+        return broker.getTransactionalMessageService() instanceof TransactionalMessageServiceImpl transactions
+                ? Optional.of((OutcomeWriter) HiddenAccess.get(Hidden.TRANSACTION_OUTCOMES, transactions))
+                : Optional.empty();
     }
 
     /** Saves the metrics. Up to 5.5.0 RocketMQ polls the wall clock until its first turn, and for as long as that clock was set back. */
@@ -53,8 +72,32 @@ public final class TransactionThreads {
         /** Each turn writes only what is due, and a full batch wakes the thread. */
         private static final long LOOK_EVERY_MS = 100;
 
+        private final Collection<MessageQueueOpContext> buffers;
+
+        private volatile boolean writing;
+
         OutcomeWriter(BrokerController broker, TransactionalMessageServiceImpl transactions) {
             super(broker, transactions);
+            buffers = transactions.getDeleteContext().values();
+        }
+
+        boolean flush() {
+            if (buffers.stream().allMatch(buffer -> buffer.getContextQueue().isEmpty())) {
+                return !writing;
+            }
+            buffers.forEach(buffer -> buffer.setLastWriteTimestamp(0));
+            wakeup();
+            return false;
+        }
+
+        @Override
+        protected void onWaitEnd() {
+            writing = true;
+            try {
+                super.onWaitEnd();
+            } finally {
+                writing = false;
+            }
         }
 
         @Override

@@ -1,9 +1,14 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
-import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
+import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
@@ -11,14 +16,21 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
  * are due, and the check of transactions.
  */
 public final class MasterServices {
+    /** Clients wait meanwhile. What is not stored by then is repeated by the next master. */
+    private static final long FLUSH_WITHIN_NANOS = 250_000_000;
+
+    private static final long POLL_NANOS = 1_000_000;
+
     private final BrokerController broker;
     private final WritesInProgress writes;
+    private final ServicePositions positions;
     private volatile boolean running;
     private volatile boolean closed;
 
-    public MasterServices(BrokerController broker, WritesInProgress writes) {
+    public MasterServices(BrokerController broker, WritesInProgress writes, ServicePositions positions) {
         this.broker = broker;
         this.writes = writes;
+        this.positions = positions;
     }
 
     public boolean areRunning() {
@@ -27,21 +39,50 @@ public final class MasterServices {
 
     /** To be called before the store gets the master's role, which the timer watches. */
     public void prepare() {
+        // Outcomes from an earlier time as master may name queue offsets that other transactions have now.
+        TransactionThreads.discardOutcomes(broker);
         running = true;
-        TimerMessageStore timer = broker.getTimerMessageStore();
-        if (timer != null) {
-            // Nothing may get into a slot that the last master has read, whose clock may have been ahead: it is never
-            // read again. A timer that is delivering writes such a message at once.
-            timer.syncLastReadTimeMs();
-            StoreInternals.advanceWriteTime(timer, timer.getCurrReadTimeMs());
-            timer.setShouldRunningDequeue(true);
-        }
+        positions.lead();
     }
 
     public void start() {
         broker.changeSpecialServiceStatus(true);
         // On a slave this thread sleeps for 5 s and then forgets what was popped, even if it is master by then.
         broker.getPopMessageProcessor().getPopBufferMergeService().wakeup();
+    }
+
+    /** Stores what the services have buffered or begun, and records their progress. The writes of clients must have ended. */
+    public void flush() {
+        long beganNanos = System.nanoTime();
+        writes.letOwnWritesPass(() -> {
+            while (!flushSome() && System.nanoTime() - beganNanos < FLUSH_WITHIN_NANOS) {
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+        });
+        Optional.ofNullable(broker.getTimerMessageStore()).ifPresent(TimerMessageStore::prepareTimerCheckPoint);
+    }
+
+    /** Returns whether nothing is left. */
+    private boolean flushSome() {
+        PopBufferMergeService popped = broker.getPopMessageProcessor().getPopBufferMergeService();
+        ServiceInternals.flush(popped);
+        return TransactionThreads.flushOutcomes(broker) && popped.getOffsetTotalSize() == 0 && flushTimer();
+    }
+
+    /** The timer records its progress only after a whole slot. */
+    private boolean flushTimer() {
+        TimerMessageStore timer = broker.getTimerMessageStore();
+        if (timer == null) {
+            return true;
+        }
+        timer.getDequeueGetService().wakeup();
+        return timer.getCommitReadTimeMs() >= ServiceInternals.writeTimeMs(timer)
+                && timer.getCommitQueueOffset() >= timer.getQueueOffset();
+    }
+
+    /** Why this slave's services would take long to start. */
+    public Optional<String> problem() {
+        return positions.problem();
     }
 
     /** Returns when their threads have ended. */
@@ -64,7 +105,7 @@ public final class MasterServices {
     /** At its end RocketMQ tries for 90 s to write down what was popped. No offset is committed for that, so it is popped again. */
     private void forgetPopsIfFenced() {
         if (!writes.mayBegin()) {
-            StoreInternals.clear(broker.getPopMessageProcessor().getPopBufferMergeService());
+            ServiceInternals.clear(broker.getPopMessageProcessor().getPopBufferMergeService());
         }
     }
 
@@ -73,11 +114,7 @@ public final class MasterServices {
         if (!running) {
             return;
         }
-        TimerMessageStore timer = broker.getTimerMessageStore();
-        if (timer != null) {
-            timer.prepareTimerCheckPoint();
-            timer.setShouldRunningDequeue(false);
-        }
+        positions.follow();
         broker.getAckMessageProcessor().setPopReviveServiceStatus(false);
         running = false;
     }

@@ -6,6 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.transaction.TransactionalMessageCheckService;
+import org.apache.rocketmq.broker.transaction.queue.TransactionalOpBatchService;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
@@ -21,11 +22,14 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
 public record PermitHook(WritesInProgress writes, StoreHealth health, BooleanSupplier servicesRun)
         implements PutMessageHook {
     /**
-     * The first two drop a message that is refused; the third tries again for a minute without a pause, and can't be stopped meanwhile.
+     * The first three drop a message that is refused; the last tries again for a minute without a pause, and can't be stopped meanwhile.
      * They are known by the stack, for a message does not tell who writes it: one that a consumer wants again keeps its properties.
      */
-    private static final Set<Class<?>> WAITING =
-            Set.of(TimerMessageStore.class, PopReviveService.class, TransactionalMessageCheckService.class);
+    private static final Set<Class<?>> WAITING = Set.of(
+            TimerMessageStore.class,
+            PopReviveService.class,
+            TransactionalOpBatchService.class,
+            TransactionalMessageCheckService.class);
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final long LOOK_NANOS = 5_000_000;

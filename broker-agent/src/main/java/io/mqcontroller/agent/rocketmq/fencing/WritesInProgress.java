@@ -18,6 +18,8 @@ public final class WritesInProgress {
     private final AtomicInteger running = new AtomicInteger();
     private final ThreadLocal<Boolean> begunHere = ThreadLocal.withInitial(() -> false);
 
+    private volatile boolean ownWritesPass;
+
     public WritesInProgress(WritePermit permit) {
         this.permit = permit;
     }
@@ -52,7 +54,17 @@ public final class WritesInProgress {
      * writes wait.
      */
     boolean mayAppend() {
-        return begunHere.get() ? permit.mayAppend() : mayBegin();
+        return begunHere.get() || ownWritesPass ? permit.mayAppend() : mayBegin();
+    }
+
+    /** Exempts the broker's own writes from a pause while this task runs. */
+    void letOwnWritesPass(Runnable task) {
+        ownWritesPass = true;
+        try {
+            task.run();
+        } finally {
+            ownWritesPass = false;
+        }
     }
 
     boolean mayAcknowledge(long ticket) {

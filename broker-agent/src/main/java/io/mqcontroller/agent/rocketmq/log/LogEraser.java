@@ -45,6 +45,14 @@ public final class LogEraser {
         }
     }
 
+    /** The same for other files whose entries have no gaps. */
+    public static void eraseBehindEntries(MappedFileQueue files) throws IOException {
+        MappedFile last = files.getLastMappedFile();
+        if (last != null) {
+            eraseBehind(last, 0);
+        }
+    }
+
     private static void eraseBehind(MappedFile last, int maxGapBytes) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(last.getFileName(), "rw")) {
             long end = last.getWrotePosition();

@@ -49,6 +49,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
 
     private final Runnable progressed;
     private volatile long brokerId;
+
+    private volatile Runnable truncationListener = () -> {};
     private volatile CommitRule rule = new CommitRule(0, Set.of(), 0, 1);
     private final Function<String, MasterLog> replicaLogs;
     private final BooleanSupplier inSyncStateSet;
@@ -109,6 +111,15 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public void admitBy(ReplicationAdmission rules) {
         admission = rules;
         authentication = rules.asSlave();
+    }
+
+    /** The listener runs after each truncation, before the log grows again. */
+    public void afterTruncation(Runnable listener) {
+        truncationListener = listener;
+    }
+
+    void onTruncated() {
+        truncationListener.run();
     }
 
     /** Accepts connections as RocketMQ does, and sends them through admission if the broker has credentials. */

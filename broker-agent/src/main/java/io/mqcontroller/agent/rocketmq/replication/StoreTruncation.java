@@ -28,6 +28,7 @@ public final class StoreTruncation {
      */
     public static void cut(DefaultMessageStore store, long end) {
         ReplicatedQueues.of(store).truncate(end, () -> truncate(store, end));
+        ((ConfirmedHaService) store.getHaService()).onTruncated();
     }
 
     private static void truncate(DefaultMessageStore store, long end) {

@@ -1,14 +1,14 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.loadbalance.MessageRequestModeManager;
+import org.apache.rocketmq.broker.schedule.DelayOffsetSerializeWrapper;
+import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.client.exception.MQBrokerException;
-import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.body.SetMessageRequestModeRequestBody;
-import org.apache.rocketmq.store.config.StorePathConfigHelper;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerMetrics;
@@ -16,7 +16,6 @@ import org.apache.rocketmq.store.timer.TimerMetrics;
 /** Copies the master's progress with delayed messages, and the smaller tables that RocketMQ copies as well. */
 final class ProgressTables {
     private final BrokerController broker;
-    private String delayOffsets = "";
 
     ProgressTables(BrokerController broker) {
         this.broker = broker;
@@ -40,14 +39,14 @@ final class ProgressTables {
         return theirs;
     }
 
-    private void takeDelayOffsets(String theirs) throws IOException {
-        if (!theirs.equals(delayOffsets)) {
-            String root = broker.getMessageStoreConfig().getStorePathRootDir();
-            MixAll.string2File(theirs, StorePathConfigHelper.getDelayOffsetStorePath(root));
-            if (!broker.getScheduleMessageService().loadWhenSyncDelayOffset()) {
-                throw new IllegalStateException("the delay offsets of the master cannot be read: " + theirs);
-            }
-            delayOffsets = theirs;
+    /** RocketMQ's own loading keeps the offset of a level that the master has not begun to deliver. */
+    private void takeDelayOffsets(String json) {
+        DelayOffsetSerializeWrapper theirs = RemotingSerializable.fromJson(json, DelayOffsetSerializeWrapper.class);
+        ScheduleMessageService delays = broker.getScheduleMessageService();
+        if (!delays.getOffsetTable().equals(theirs.getOffsetTable())) {
+            delays.decode(json);
+            delays.getOffsetTable().keySet().retainAll(theirs.getOffsetTable().keySet());
+            delays.persist();
         }
     }
 

@@ -1,0 +1,55 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.get;
+import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
+
+import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
+import java.util.Map;
+import java.util.Queue;
+import org.apache.rocketmq.broker.processor.PopBufferMergeService;
+import org.apache.rocketmq.broker.processor.PopReviveService;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.jspecify.annotations.NullMarked;
+
+/** Reaches the hidden state of the timer and of the pop services. */
+@NullMarked
+public final class ServiceInternals {
+    private ServiceInternals() {}
+
+    /** A timer that is delivering bypasses the wheel for messages that are due before its write time. */
+    public static void advanceWriteTime(TimerMessageStore timer, long timeMs) {
+        long slotMs = timeMs - timeMs % timer.getPrecisionMs();
+        if (writeTimeMs(timer) < slotMs) {
+            set(Hidden.TIMER_WRITE_TIME, timer, slotMs);
+        }
+    }
+
+    public static long writeTimeMs(TimerMessageStore timer) {
+        return (long) get(Hidden.TIMER_WRITE_TIME, timer);
+    }
+
+    public static void setPosition(TimerMessageStore timer, long queueOffset) {
+        set(Hidden.TIMER_READ_POSITION, timer, queueOffset);
+        set(Hidden.TIMER_SCHEDULED_POSITION, timer, queueOffset);
+    }
+
+    public static void discardUnscheduled(TimerMessageStore timer) {
+        ((Queue<?>) get(Hidden.TIMER_UNSCHEDULED, timer)).clear();
+    }
+
+    /** The service continues at the higher of its own position and its consumer offset, and only the offset is replicated. */
+    public static void forgetPosition(PopReviveService revival) {
+        set(Hidden.REVIVAL_POSITION, revival, -1L);
+    }
+
+    /** Makes the service store all that it has buffered. It buffers again afterwards. */
+    public static void flush(PopBufferMergeService popped) {
+        set(Hidden.BUFFERS_POPS, popped, false);
+    }
+
+    /** As RocketMQ does on a slave. */
+    public static void clear(PopBufferMergeService popped) {
+        ((Map<?, ?>) get(Hidden.POPPED, popped)).clear();
+        ((Map<?, ?>) get(Hidden.POPPED_OFFSETS, popped)).clear();
+    }
+}

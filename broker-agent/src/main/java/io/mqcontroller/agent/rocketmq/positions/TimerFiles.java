@@ -1,0 +1,157 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import io.mqcontroller.agent.rocketmq.compat.DroppedFiles;
+import io.mqcontroller.agent.rocketmq.log.LogEraser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.SelectMappedBufferResult;
+import org.apache.rocketmq.store.logfile.MappedFile;
+import org.apache.rocketmq.store.timer.Slot;
+import org.apache.rocketmq.store.timer.TimerLog;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerWheel;
+
+/**
+ * Reads and truncates the timer log and the timer wheel. The log has an entry for each scheduled message, in the order of the
+ * {@link TimerQueue}. The entries that are due together form a chain, whose newest link is in a slot of the wheel.
+ */
+final class TimerFiles {
+    private final TimerMessageStore timer;
+    private final TimerLog log;
+    private final MappedFileQueue files;
+    private final TimerWheel wheel;
+
+    /**
+     * An entry of the timer log.
+     *
+     * @param previous the offset of the entry before it in its chain; negative if it is the first
+     * @param logOffset where its message is in the commit log
+     */
+    record Entry(long offset, long previous, int flags, long dueMs, long logOffset, int messageBytes) {}
+
+    TimerFiles(TimerMessageStore timer) {
+        this.timer = timer;
+        log = timer.getTimerLog();
+        files = log.getMappedFileQueue();
+        wheel = timer.getTimerWheel();
+    }
+
+    long begin() {
+        MappedFile first = files.getFirstMappedFile();
+        return first == null ? 0 : first.getFileFromOffset();
+    }
+
+    long end() {
+        return files.getMaxOffset();
+    }
+
+    /** The wheel has no slots for earlier times. */
+    long horizonMs() {
+        return System.currentTimeMillis() - (long) wheel.slotsTotal * wheel.precisionMs;
+    }
+
+    /** The entry at this offset, or after the padding there; empty at the end of the log, and where it is corrupt. */
+    Optional<Entry> from(long offset) {
+        long inFile = offset % files.getMappedFileSize();
+        return read(inFile > log.getOffsetForLastUnit() ? offset - inFile + files.getMappedFileSize() : offset);
+    }
+
+    private Optional<Entry> before(long offset) {
+        return read(
+                offset % files.getMappedFileSize() == 0
+                        ? offset - files.getMappedFileSize() + log.getOffsetForLastUnit()
+                        : offset - TimerLog.UNIT_SIZE);
+    }
+
+    private Optional<Entry> read(long offset) {
+        SelectMappedBufferResult mapped =
+                offset >= begin() && offset + TimerLog.UNIT_SIZE <= end() ? log.getTimerMessage(offset) : null;
+        if (mapped == null) {
+            return Optional.empty();
+        }
+        try {
+            ByteBuffer bytes = mapped.getByteBuffer();
+            if (bytes.getInt() != TimerLog.UNIT_SIZE) {
+                return Optional.empty();
+            }
+            return Optional.of(new Entry(
+                    offset,
+                    bytes.getLong(),
+                    bytes.getInt(),
+                    bytes.getLong() + bytes.getInt(),
+                    bytes.getLong(),
+                    bytes.getInt()));
+        } finally {
+            mapped.release();
+        }
+    }
+
+    void clearWheel() {
+        for (long index = 0; index < 2L * wheel.slotsTotal; index++) {
+            if (wheel.getRawSlot(index * wheel.precisionMs).timeMs > 0) {
+                clearSlot(index * wheel.precisionMs);
+            }
+        }
+    }
+
+    /** RocketMQ treats a slot as empty if it holds the time of another turn of the wheel. */
+    private void clearSlot(long timeMs) {
+        wheel.putSlot((long) wheel.getSlotIndex(timeMs) * wheel.precisionMs, -1, -1, 0, 0);
+    }
+
+    /** Whether the entry leads to all entries that are in its slot so far. */
+    boolean continuesChain(Entry entry) {
+        long newest = wheel.getSlot(entry.dueMs()).lastPos;
+        return newest < 0 ? entry.previous() < begin() : entry.previous() == newest;
+    }
+
+    void link(Entry entry) {
+        Slot slot = wheel.getSlot(entry.dueMs());
+        long oldest = slot.firstPos < 0 ? entry.offset() : slot.firstPos;
+        wheel.putSlot(entry.dueMs(), oldest, entry.offset(), slot.num + weightOf(entry), slot.magic);
+    }
+
+    private void unlink(Entry entry) {
+        Slot slot = wheel.getSlot(entry.dueMs());
+        if (slot.firstPos == entry.offset()) {
+            clearSlot(entry.dueMs());
+        } else if (slot.lastPos == entry.offset()) {
+            wheel.putSlot(entry.dueMs(), slot.firstPos, entry.previous(), slot.num - weightOf(entry), slot.magic);
+        }
+    }
+
+    private int weightOf(Entry entry) {
+        return timer.needDelete(entry.flags()) ? -1 : 1;
+    }
+
+    /** Removes the entries of the messages that follow this offset of the commit log. */
+    void unscheduleAfter(long logOffset) {
+        long end = end();
+        for (Optional<Entry> last = before(end);
+                last.isPresent() && last.get().logOffset() > logOffset;
+                last = before(end)) {
+            unlink(last.get());
+            end = last.get().offset();
+        }
+        if (end < end()) {
+            truncate(end);
+        }
+    }
+
+    /** The wheel must not lead to any entry from this offset on. */
+    void truncate(long end) {
+        try {
+            DroppedFiles dropped = DroppedFiles.watch(List.of(files));
+            files.truncateDirtyFiles(end);
+            files.setFlushedWhere(Math.min(files.getFlushedWhere(), end));
+            dropped.delete();
+            LogEraser.eraseBehindEntries(files);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the timer log could not be truncated at " + end + "; check the disk", e);
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.MessageExtBrokerInner;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerLog;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerMetrics;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Plays the master of a real timer by setting its checkpoint. That master's clock lags, so a promotion delivers without a wait. */
+@Tag("stores")
+@Execution(ExecutionMode.SAME_THREAD)
+class TimerSchedulerTest extends StoreScenario {
+    private final long masterTimeMs = System.currentTimeMillis() / 1_000 * 1_000 - 100_000;
+    private final List<String> pending = new ArrayList<>();
+
+    private DefaultMessageStore store;
+    private TimerMessageStore timer;
+    private TimerScheduler scheduler;
+
+    enum Damage {
+        LOG_LOST,
+        WHEEL_LOST,
+        CHECKPOINT_LOST,
+        FIRST_FILE_LOST,
+        MIDDLE_FILE_LOST,
+        LAST_FILE_LOST,
+        LOG_TORN
+    }
+
+    @BeforeEach
+    void open() throws Exception {
+        StoreReplica replica = new StoreReplica(folder, 1, replicas).with(config -> {
+            config.setMappedFileSizeTimerLog(8 * TimerLog.UNIT_SIZE);
+            config.setTimerFlushIntervalMs(60_000);
+        });
+        replica.restart(false);
+        replica.lead(1, Set.of(1L));
+        store = replica.store();
+        startTimer();
+    }
+
+    @AfterEach
+    void stopTimer() {
+        timer.getTimerWheel().flush();
+        timer.shutdown();
+    }
+
+    @Test
+    void aSlaveThatFollowsTheMasterStepByStepSchedulesEachMessageOnce() {
+        pending.addAll(send("a", 20, 10));
+        for (long position : List.of(1L, 2L, 9L, 17L, 7L, 12L)) {
+            followMasterTo(position);
+        }
+
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void aSlaveThatLagsAtItsPromotionDoesNotRepeatWhatTheMasterDelivered() throws IOException {
+        stopTimer();
+        send("a", 10, -10);
+        pending.addAll(send("b", 10, 10));
+        loadTimer();
+        scheduler = TimerScheduler.addTo(timer);
+        setMasterCheckpoint(20);
+
+        scheduler.lead();
+        timer.start();
+
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void aTruncationUnschedulesItsMessagesAndTheirSuccessorsAreScheduled() {
+        pending.addAll(send("a", 5, 10));
+        long end = store.getMaxPhyOffset();
+        send("b", 12, 10);
+        followMasterTo(17);
+
+        truncate(end);
+        assertEquals(5, timer.getQueueOffset());
+        send("c", 6, 3_600);
+        pending.addAll(send("d", 20, 20));
+        followMasterTo(31);
+
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void aFormerMasterDeliversWhatReplacedItsTruncatedMessages() {
+        followMasterTo(0);
+        send("a", 1, 3_600);
+        long end = store.getMaxPhyOffset();
+        scheduler.lead();
+        send("b", 12, 3_600);
+        within("all is scheduled").until(() -> timer.getCommitQueueOffset() == 13);
+
+        scheduler.follow();
+        truncate(end);
+        pending.addAll(send("c", 20, 10));
+        followMasterTo(21);
+
+        assertPromotionDeliversPending();
+        assertEquals(1, timer.getAllCongestNum());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void damagedFilesAreRebuiltAtStartup(Damage damage) throws IOException {
+        pending.addAll(send("a", 20, 10));
+        followMasterTo(20);
+        stopTimer();
+
+        switch (damage) {
+            case LOG_LOST -> delete("timerlog");
+            case WHEEL_LOST -> delete("timerwheel");
+            case CHECKPOINT_LOST -> delete("timercheck");
+            case FIRST_FILE_LOST -> delete(logFile(0));
+            case MIDDLE_FILE_LOST -> delete(logFile(1));
+            case LAST_FILE_LOST -> delete(logFile(2));
+            case LOG_TORN -> {
+                try (RandomAccessFile file =
+                        new RandomAccessFile(folder.resolve(logFile(0)).toFile(), "rw")) {
+                    file.seek(2 * TimerLog.UNIT_SIZE + 20);
+                    file.write(new byte[100]);
+                }
+            }
+        }
+        startTimer();
+
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void aStoreThatWasRebuiltWithItsOldCheckpointIsHealed() throws IOException {
+        pending.addAll(send("a", 10, 10));
+        followMasterTo(10);
+        stopTimer();
+        delete("timerlog");
+        delete("timerwheel");
+        loadTimer();
+        timer.start();
+        pending.addAll(send("b", 3, 10));
+        followMasterTo(13);
+        assertEquals(3, timer.getAllCongestNum(), "RocketMQ alone skips the earlier messages");
+
+        stopTimer();
+        startTimer();
+
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void entriesThatOutlivedATruncationAreReplacedAtStartup() throws IOException {
+        pending.addAll(send("a", 3, 10));
+        long end = store.getMaxPhyOffset();
+        send("b", 5, 3_600);
+        followMasterTo(8);
+        stopTimer();
+        ((ConfirmedHaService) store.getHaService()).afterTruncation(() -> {});
+        truncate(end);
+        pending.addAll(send("c", 5, 10));
+
+        startTimer();
+
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void intactFilesAreKeptAtStartup() throws IOException {
+        send("a", 20, 10);
+        followMasterTo(20);
+        stopTimer();
+
+        loadTimer();
+        TimerScheduler.addTo(timer);
+
+        assertEquals(20, timer.getQueueOffset());
+        assertEquals(20, timer.getAllCongestNum());
+    }
+
+    private void loadTimer() throws IOException {
+        timer = new TimerMessageStore(
+                store,
+                store.getMessageStoreConfig(),
+                new TimerCheckpoint(folder.resolve("timercheck").toString()),
+                new TimerMetrics(folder.resolve("timermetrics").toString()),
+                null);
+        assertTrue(timer.load());
+    }
+
+    private void startTimer() throws IOException {
+        loadTimer();
+        scheduler = TimerScheduler.addTo(timer);
+        ((ConfirmedHaService) store.getHaService()).afterTruncation(scheduler::onTruncation);
+        timer.start();
+    }
+
+    /** The messages fall into three slots. */
+    private List<String> send(String prefix, int count, long dueInSeconds) {
+        List<String> bodies = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            bodies.add(prefix + (100 + i));
+            String dueMs = Long.toString(masterTimeMs + (dueInSeconds + i % 3) * 1_000);
+            MessageExtBrokerInner message = StoreReplica.message(
+                    bodies.get(i), Map.of("TIMER_OUT_MS", dueMs, "REAL_TOPIC", "t", "REAL_QID", "0"));
+            message.setTopic(TimerMessageStore.TIMER_TOPIC);
+            assertTrue(store.putMessage(message).isOk());
+        }
+        awaitDispatch();
+        return bodies;
+    }
+
+    private void setMasterCheckpoint(long position) {
+        timer.getTimerCheckpoint().setMasterTimerQueueOffset(position);
+        timer.getTimerCheckpoint().setLastReadTimeMs(masterTimeMs);
+        timer.syncLastReadTimeMs();
+    }
+
+    private void followMasterTo(long position) {
+        within("the timer is at " + position).until(() -> {
+            setMasterCheckpoint(position);
+            return timer.getCommitQueueOffset() == position;
+        });
+    }
+
+    private void truncate(long end) {
+        StoreTruncation.cut(store, end);
+        store.recoverTopicQueueTable();
+    }
+
+    private void assertPromotionDeliversPending() {
+        scheduler.lead();
+        long end = new TimerQueue(store).end();
+        within("the timer has caught up")
+                .until(() ->
+                        timer.getCommitReadTimeMs() > masterTimeMs + 60_000 && timer.getCommitQueueOffset() == end);
+        awaitDispatch();
+        assertEquals(
+                pending,
+                LongStream.range(0, store.findConsumeQueue("t", 0).getMaxOffsetInQueue())
+                        .mapToObj(index -> store.lookMessageByOffset(store.getCommitLogOffsetInQueue("t", 0, index)))
+                        .map(message -> new String(message.getBody(), StandardCharsets.UTF_8))
+                        .sorted()
+                        .toList());
+    }
+
+    private void awaitDispatch() {
+        within("the log is dispatched").until(() -> store.getReputFromOffset() == store.getMaxPhyOffset());
+    }
+
+    private String logFile(long index) {
+        return "timerlog/"
+                + UtilAll.offset2FileName(index * store.getMessageStoreConfig().getMappedFileSizeTimerLog());
+    }
+
+    private void delete(String path) {
+        assertTrue(Files.exists(folder.resolve(path)), path);
+        UtilAll.deleteFile(folder.resolve(path).toFile());
+    }
+}

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import java.util.Optional;
-import org.apache.commons.lang3.math.NumberUtils;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -37,7 +36,7 @@ record TimerQueue(MessageStore store) {
         return new TimerRequest(
                 message.getCommitLogOffset(),
                 message.getStoreSize(),
-                NumberUtils.toLong(message.getProperty(TimerMessageStore.TIMER_OUT_MS)),
+                Long.parseLong(message.getProperties().getOrDefault(TimerMessageStore.TIMER_OUT_MS, "0")),
                 System.currentTimeMillis(),
                 TimerMessageStore.MAGIC_DEFAULT,
                 message);

@@ -3,10 +3,13 @@ package io.mqcontroller.agent.rocketmq.queues;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.store.Deletions;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.DataInput;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +33,7 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
 
     private final DefaultMessageStore store;
     private final QueueHost host;
+    private final Deletions deletions;
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
     private final QueueMaintenance maintenance;
@@ -45,6 +49,12 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     private ReplicatedQueues(DefaultMessageStore store, QueueHost host) {
         this.store = store;
         this.host = host;
+        try {
+            deletions =
+                    new Deletions(Path.of(store.getMessageStoreConfig().getStorePathRootDir()), store::getMaxPhyOffset);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the records of deletions cannot be read: " + e.getMessage(), e);
+        }
         queues = new StoreQueues(store);
         dispatcher = new QueueStartDispatcher(store, queues, host);
         maintenance = new QueueMaintenance(store, queues, dispatcher);
@@ -78,6 +88,11 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         if (supported) {
             dispatcher.dispatch(message);
         }
+    }
+
+    /** The store's records, including those of topics and groups. */
+    public Deletions deletions() {
+        return deletions;
     }
 
     /** Neither serves nor follows from now on. Does not block. */

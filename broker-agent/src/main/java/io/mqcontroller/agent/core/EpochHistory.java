@@ -67,6 +67,16 @@ public final class EpochHistory {
                 : at(masters, logEnd).map(next -> begin(known, next)).orElse(known);
     }
 
+    /** The epochs that an empty slave takes from its master with the first one that it is sent. Their files may have expired. */
+    public static List<Start> inherited(List<Start> masters, Start first) {
+        return masters.subList(0, Math.max(0, masters.indexOf(first)));
+    }
+
+    /** Epochs that end after this offset are remembered although their files have expired. Half the list stays free for new ones. */
+    public static long keptFrom(List<Start> known) {
+        return known.size() <= LONGEST / 2 ? -1 : known.get(known.size() - LONGEST / 2).offset;
+    }
+
     /** The epoch of the message at this offset, or of the one that will be there. */
     public static Optional<Start> at(List<Start> known, long offset) {
         return known.stream().filter(start -> start.offset <= offset).reduce((older, newer) -> newer);

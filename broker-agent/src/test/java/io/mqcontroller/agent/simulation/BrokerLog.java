@@ -17,6 +17,7 @@ final class BrokerLog {
     private EpochRule rule = EpochRule.AGENT;
     private final List<Long> messages = new ArrayList<>();
     private List<Start> epochs = List.of();
+    private List<Start> mastersEpochs = List.of();
     private int begin;
     private int flushed;
     private final SimQueue queue;
@@ -55,6 +56,7 @@ final class BrokerLog {
     /** From now on, in a new life of the process. */
     void goBy(EpochRule newRule) {
         rule = newRule;
+        mastersEpochs = List.of();
     }
 
     /** The first offset that exists. */
@@ -117,11 +119,12 @@ final class BrokerLog {
 
     /** What a slave is sent from now on was written under this epoch. */
     void learnEpoch(Start start) {
-        epochs = rule.begin(epochs, start);
+        epochs = rule.begin(epochs.isEmpty() ? EpochHistory.inherited(mastersEpochs, start) : epochs, start);
     }
 
     /** What an agent takes from its master's handshake. */
     void beforeCopying(List<Start> masters) {
+        mastersEpochs = masters;
         epochs = EpochHistory.beforeCopying(epochs, size(), masters);
     }
 
@@ -139,6 +142,10 @@ final class BrokerLog {
     void expire(int until) {
         int lastFile = Math.max(0, size() - 1) / NumberLog.FILE_SIZE;
         begin = Math.max(begin, Math.min(until / NumberLog.FILE_SIZE, lastFile) * NumberLog.FILE_SIZE);
+        // RocketMQ forgets the epochs of those files.
+        long forgotten = rule == EpochRule.AGENT ? Math.min(begin - 1, EpochHistory.keptFrom(epochs)) : begin - 1;
+        EpochHistory.at(epochs, forgotten)
+                .ifPresent(first -> epochs = epochs.subList(epochs.indexOf(first), epochs.size()));
     }
 
     /** Makes an empty log begin where its master's does. */

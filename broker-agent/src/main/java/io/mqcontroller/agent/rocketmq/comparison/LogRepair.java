@@ -44,8 +44,8 @@ final class LogRepair {
         Check masters = new MessageValidator(master, files.fileSize()).check(range);
         // An unchanged log proves something only if both hold the same messages: the master's may have been cut and
         // written anew.
-        boolean sameMessages = mine.whole() && mine.equals(masters);
-        return sameMessages && isUnchanged(range)
+        boolean sameMessages = mine.whole() && masters.whole() && mine.layout() == masters.layout();
+        return sameMessages && (masters.zeros() > mine.zeros() || isUnchanged(range))
                 ? RepairDecision.MASTER_IS_DAMAGED
                 : RepairDecision.of(mine.whole(), masters.whole(), sameMessages);
     }

@@ -1,10 +1,12 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.rocketmq.log.MessageBytes;
 import io.mqcontroller.agent.rocketmq.log.MessageHeader;
 import io.mqcontroller.agent.rocketmq.log.MessageSearch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apache.rocketmq.common.message.MessageDecoder;
 
@@ -21,9 +23,10 @@ final class MessageValidator {
      *
      * @param whole all messages are there, and pass their checksums
      * @param layout of whole ones: the same for messages that begin at the same places
+     * @param zeros in their topics and properties
      */
-    record Check(boolean whole, long layout) {
-        private static final Check DAMAGED = new Check(false, 0);
+    record Check(boolean whole, long layout, long zeros) {
+        private static final Check DAMAGED = new Check(false, 0, 0);
     }
 
     MessageValidator(LogCopy log, long fileSize) {
@@ -34,6 +37,7 @@ final class MessageValidator {
     /** Checks the messages that lie in the range, or reach into it. */
     Check check(ByteRange range) throws IOException, InterruptedException {
         CRC32C layout = new CRC32C();
+        long zeros = 0;
         long offset = beginBefore(range.from());
         while (offset < range.to()) {
             MessageHeader header = new MessageHeader(ByteBuffer.wrap(log.read(offset, MessageHeader.BYTES)));
@@ -41,22 +45,26 @@ final class MessageValidator {
                 offset = (offset / fileSize + 1) * fileSize;
                 continue;
             }
-            if (!header.isMessageAt(offset) || !isWhole(offset, header.size())) {
+            Optional<MessageBytes> message =
+                    header.isMessageAt(offset) ? readWhole(offset, header.size()) : Optional.empty();
+            if (message.isEmpty()) {
                 return Check.DAMAGED;
             }
+            zeros += message.get().zerosAfterBody();
             layout.update(ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
             offset += header.size();
         }
-        return new Check(true, layout.getValue());
+        return new Check(true, layout.getValue(), zeros);
     }
 
-    private boolean isWhole(long offset, int size) throws IOException, InterruptedException {
+    private Optional<MessageBytes> readWhole(long offset, int size) throws IOException, InterruptedException {
         if (size < MessageHeader.BYTES || offset % fileSize + size > fileSize) {
-            return false;
+            return Optional.empty();
         }
         byte[] bytes = log.read(offset, size);
-        return bytes.length == size
+        boolean whole = bytes.length == size
                 && MessageDecoder.decode(ByteBuffer.wrap(bytes), true, false, false, false, true) != null;
+        return whole ? Optional.of(new MessageBytes(bytes)) : Optional.empty();
     }
 
     /** Where the message begins in which this byte lies; at the latest where its file does. */

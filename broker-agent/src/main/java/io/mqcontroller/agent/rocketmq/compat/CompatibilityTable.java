@@ -198,7 +198,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + HA_SERVICE,
                             "init start shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
                             "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
-                            "maybeExpandInSyncStateSet setLocalBrokerId",
+                            "maybeExpandInSyncStateSet setLocalBrokerId truncateEpochFilePrefix",
                             "addConnection removeConnection getConnectionList notifyTransferSome"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
                     overrides(
@@ -304,6 +304,8 @@ public final class CompatibilityTable {
             constant(MESSAGE, "MESSAGE_MAGIC_CODE", MessageDecoder.MESSAGE_MAGIC_CODE),
             constant(MESSAGE, "MESSAGE_MAGIC_CODE_V2", MessageDecoder.MESSAGE_MAGIC_CODE_V2),
             constant(MESSAGE, "BLANK_MAGIC_CODE", MessageDecoder.BLANK_MAGIC_CODE),
+            constant(FLAGS, "BORNHOST_V6_FLAG", MessageSysFlag.BORNHOST_V6_FLAG),
+            constant(FLAGS, "STOREHOSTADDRESS_V6_FLAG", MessageSysFlag.STOREHOSTADDRESS_V6_FLAG),
             constant(FLAGS, "TRANSACTION_NOT_TYPE", MessageSysFlag.TRANSACTION_NOT_TYPE),
             constant(FLAGS, "TRANSACTION_COMMIT_TYPE", MessageSysFlag.TRANSACTION_COMMIT_TYPE),
             constant("store/ConsumeQueue", "CQ_STORE_UNIT_SIZE", ConsumeQueue.CQ_STORE_UNIT_SIZE),

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.log;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,10 +31,15 @@ public final class LogAlignment {
      * @param logEnd where the log ended when the plan was made; the plan is void if that has changed
      * @param keep up to where the log stays
      * @param epochs the log's epochs then
-     * @param known whether the master once had all of this log, so that nothing is lost by what is cut off
      * @param sharedUntil up to where epochs say that the master has or had this log; empty: they share no epoch
+     * @param expiredUntil up to where the master may have had this log in files that have expired; 0 if the logs can be compared
      */
-    public record Plan(long logEnd, long keep, List<Start> epochs, boolean known, OptionalLong sharedUntil) {
+    public record Plan(long logEnd, long keep, List<Start> epochs, OptionalLong sharedUntil, long expiredUntil) {
+        /** Whether the master once had all of this log, so that a truncation loses nothing. */
+        public boolean known() {
+            return sharedUntil.orElse(NOT_PROVEN) >= logEnd && (!cuts() || expiredUntil >= logEnd);
+        }
+
         public boolean cuts() {
             return keep < logEnd;
         }
@@ -91,13 +97,19 @@ public final class LogAlignment {
             last = mine.lastIntactMessage(mine.begin() + Math.max(0, mine.sizeAt(mine.begin())));
         }
         // The master's file may expire meanwhile, so its beginning is read last.
-        if (last.isPresent() && !isCommon(last.getAsLong()) && last.getAsLong() >= master.begin()) {
+        if (last.isPresent() && !hasSameHeader(last.getAsLong()) && last.getAsLong() >= master.begin()) {
             throw new ImpossibleException(
                     "its commit log has another history than its master's: their epochs agree, but the"
                             + " messages at offset " + last.getAsLong()
                             + " differ. If its store comes from another group or from a wrong"
                             + " backup, " + REBUILD);
         }
+    }
+
+    /** The header identifies a message. A copy that is torn or corrupt after it is left to the comparison of logs. */
+    private boolean hasSameHeader(long offset) throws IOException, InterruptedException {
+        byte[] message = mine.messageAt(offset);
+        return master.holds(offset, Arrays.copyOf(message, Math.min(message.length, MessageBytes.IDENTITY_BYTES)));
     }
 
     private Plan planAgainstLog() throws IOException, InterruptedException, ImpossibleException {
@@ -107,18 +119,16 @@ public final class LogAlignment {
         boolean proven = agreed.isPresent() && agreed.get().epoch() != EpochHistory.BEFORE_CONTROLLERS;
         // What follows the end of this log may have expired there.
         boolean goesOn = end > 0 && (end >= theirs.end() || master.begin() <= end);
-        boolean known = proven && agreed.get().offset() >= end;
         long sameUntil = proven ? Math.min(agreed.get().offset(), mine.surelyWholeUntil()) : NOT_PROVEN;
         if (sameUntil > 0) {
             requireCommonHistory(sameUntil);
         }
         if (goesOn && sameUntil >= end) {
-            return new Plan(end, end, myEpochs, true, OptionalLong.of(end));
+            return new Plan(end, end, myEpochs, OptionalLong.of(end), 0);
         }
         long keep = goesOn ? commonEnd(sameUntil, end, theirs) : 0;
-        // A replica that joined after files had expired also lacks the first epoch, but it shares a later one with its
-        // master.
-        if (keep == 0 && end > 0 && !proven && isFromBefore(myEpochs, theirs.starts())) {
+
+        if (keep == 0 && end > 0 && !proven && isFromBefore(myEpochs, mine.begin(), theirs.starts())) {
             throw new ImpossibleException(
                     "it has messages from before there were controllers, and its master was started without any."
                             + " To keep them, stop the master and elect this replica; to continue without them, see"
@@ -127,24 +137,48 @@ public final class LogAlignment {
         List<Start> epochs =
                 theirs.starts().stream().filter(start -> start.offset() < keep).toList();
         requireSource(keep, theirs);
-        return new Plan(
-                end,
-                keep,
-                epochs,
-                known && !goesOn,
-                proven ? OptionalLong.of(agreed.get().offset()) : OptionalLong.empty());
+        if (proven) {
+            long shared = agreed.get().offset();
+            return new Plan(
+                    end, keep, epochs, OptionalLong.of(shared), keep == 0 && master.begin() >= shared ? shared : 0);
+        }
+        return keep == 0
+                ? planWithoutCommonEpoch(end, theirs.starts())
+                : new Plan(end, keep, epochs, OptionalLong.empty(), 0);
+    }
+
+    /**
+     * Unmodified brokers and earlier agents forget the epochs of expired files. The master certainly never had what this log holds
+     * beyond the start of the oldest epoch that it remembers. It had the rest if that epoch directly continues this log.
+     */
+    private Plan planWithoutCommonEpoch(long end, List<Start> masters) throws IOException, InterruptedException {
+        Start oldest = masters.stream()
+                .filter(start -> start.epoch() != EpochHistory.BEFORE_CONTROLLERS)
+                .findFirst()
+                .orElse(new Start(EpochHistory.BEFORE_CONTROLLERS, 0));
+        long until = Math.min(end, oldest.offset());
+        int myEpoch = epochAt(myEpochs, until - 1);
+        if (until == 0 || master.begin() < until || myEpoch >= oldest.epoch()) {
+            return new Plan(end, 0, List.of(), OptionalLong.empty(), 0);
+        }
+        boolean isNextEpoch = myEpoch != EpochHistory.BEFORE_CONTROLLERS && myEpoch + 1 == oldest.epoch();
+        boolean endsMessage = until == end || mine.sizeAt(until) != LogTail.Reader.UNREADABLE;
+        boolean continues = oldest.offset() == end || (isNextEpoch && endsMessage);
+        return new Plan(end, 0, List.of(), continues ? OptionalLong.of(until) : OptionalLong.empty(), until);
     }
 
     /** Whether this log is older than controllers, and the master began with nothing when there were some. */
-    static boolean isFromBefore(List<Start> mine, List<Start> masters) {
-        return isOld(mine) && !isOld(masters);
+    static boolean isFromBefore(List<Start> mine, long myBegin, List<Start> masters) {
+        return isOld(mine, myBegin) && !isOld(masters, 0);
     }
 
-    /** Whether the log holds, or held, messages from before there were controllers. */
-    public static boolean isOld(List<Start> epochs) {
-        return epochs.isEmpty()
-                || epochs.get(0).epoch() == EpochHistory.BEFORE_CONTROLLERS
-                || epochs.get(0).offset() > 0;
+    /** Whether a log that begins at this offset holds messages from before there were controllers. */
+    public static boolean isOld(List<Start> epochs, long logBegin) {
+        return epochAt(epochs, logBegin) == EpochHistory.BEFORE_CONTROLLERS;
+    }
+
+    private static int epochAt(List<Start> epochs, long offset) {
+        return EpochHistory.at(epochs, offset).map(Start::epoch).orElse(EpochHistory.BEFORE_CONTROLLERS);
     }
 
     /**

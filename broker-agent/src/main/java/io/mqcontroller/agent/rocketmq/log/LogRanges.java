@@ -49,6 +49,11 @@ public final class LogRanges implements OwnLog {
         return bytes;
     }
 
+    /** When the master stored the message that begins there. */
+    long storedWallMs(long offset) {
+        return new MessageBytes(read(offset, MessageBytes.IDENTITY_BYTES)).storedWallMs();
+    }
+
     /** False also if some of them are not there. */
     boolean areZeros(long from, int length) {
         return Arrays.equals(read(from, length), new byte[length]);

@@ -24,6 +24,6 @@ public interface MasterLog {
     /** Its {@code mappedFileSizeCommitLog}. */
     long fileSize() throws IOException, InterruptedException;
 
-    /** Whether these bytes, a whole message, stand there. */
+    /** Whether these bytes, a message or its beginning, stand there. */
     boolean holds(long offset, byte[] message) throws IOException, InterruptedException;
 }

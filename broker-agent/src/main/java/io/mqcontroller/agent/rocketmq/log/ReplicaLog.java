@@ -175,8 +175,8 @@ public final class ReplicaLog implements MasterLog {
         ViewMessageRequestHeader header = new ViewMessageRequestHeader();
         header.setOffset(offset);
         try {
-            return Arrays.equals(
-                    message, ask(RemotingCommand.createRequestCommand(RequestCode.VIEW_MESSAGE_BY_ID, header)));
+            byte[] theirs = ask(RemotingCommand.createRequestCommand(RequestCode.VIEW_MESSAGE_BY_ID, header));
+            return Arrays.equals(message, 0, message.length, theirs, 0, Math.min(message.length, theirs.length));
         } catch (RefusedException e) {
             if (e.code == ResponseCode.NO_PERMISSION) {
                 // It says nothing about the message, and "no" would truncate this replica's log.

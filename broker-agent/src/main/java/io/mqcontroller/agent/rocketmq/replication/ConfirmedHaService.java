@@ -101,6 +101,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     @Override
     public void start() throws Exception {
         DispatcherLoop.takeOver(getDefaultMessageStore());
+        TornTailRepair.of(getDefaultMessageStore()).run(savedRanges());
         if (getDefaultMessageStore().isSyncDiskFlush()) {
             preloader.start();
         }
@@ -281,6 +282,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         }
         LogTail.halfMessage(store).ifPresent(begin -> StoreTruncation.cut(store, begin));
         return store.getMaxPhyOffset();
+    }
+
+    /** RocketMQ would forget the epochs of expired files, by which a returning replica tells what was replicated. */
+    @Override
+    public void truncateEpochFilePrefix(long offset) {
+        super.truncateEpochFilePrefix(Math.min(offset, epochs.keptFrom()));
     }
 
     /** The store calls this when it closes, right before it waits for the thread that builds its queues. */

@@ -14,6 +14,9 @@ import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
  * another log than all others.
  */
 final class EpochFile extends EpochFileCache {
+    /** From the last handshake, until the next epoch begins. */
+    private volatile List<EpochHistory.Start> mastersEpochs = List.of();
+
     EpochFile(String path) {
         super(path);
     }
@@ -21,7 +24,9 @@ final class EpochFile extends EpochFileCache {
     @Override
     public boolean appendEntry(EpochEntry entry) {
         List<EpochEntry> known = getAllEntries();
-        List<EpochEntry> begun = begin(known, entry);
+        List<EpochEntry> begun =
+                begin(known.isEmpty() ? entries(EpochHistory.inherited(mastersEpochs, start(entry))) : known, entry);
+        mastersEpochs = List.of();
         if (starts(begun).equals(starts(known))) {
             return false;
         }
@@ -60,6 +65,7 @@ final class EpochFile extends EpochFileCache {
 
     /** Makes the newest epoch that of the message which this slave is sent first. */
     void beforeCopying(long logEnd, List<EpochHistory.Start> masters) {
+        mastersEpochs = masters;
         change(known -> EpochHistory.beforeCopying(known, logEnd, masters));
     }
 
@@ -69,6 +75,10 @@ final class EpochFile extends EpochFileCache {
         if (!changed.equals(known)) {
             initCacheFromEntries(entries(changed));
         }
+    }
+
+    long keptFrom() {
+        return EpochHistory.keptFrom(starts(getAllEntries()));
     }
 
     /** Whether another epoch makes this broker forget where old ones began. */

@@ -154,7 +154,8 @@ public final class SlaveLogPreparation {
         Instant now = Instant.now();
         silentSince = silentSince.or(() -> Optional.of(now));
         boolean silentForLong = silentSince.get().plus(SILENCE).isBefore(now);
-        boolean byEpochs = silentForLong && (log.end() == 0 || !LogAlignment.isOld(starts(epochs.getAllEntries())));
+        boolean byEpochs =
+                silentForLong && (log.end() == 0 || !LogAlignment.isOld(starts(epochs.getAllEntries()), log.begin()));
         if (byEpochs) {
             alignedWith = master;
         }
@@ -182,16 +183,15 @@ public final class SlaveLogPreparation {
     private void carryOut(Plan plan) {
         if (plan.cuts()) {
             // Only epochs say that the master had this log, and those of another group can be the same.
-            if (plan.known() && (alignedBefore || saved.hasLogExpired(Instant.now()))) {
+            boolean compared = alignedBefore && plan.sharedUntil().isPresent();
+            long expiredUntil = compared || saved.hasLogExpired(Instant.now()) ? plan.expiredUntil() : 0;
+            if (expiredUntil > 0) {
                 LOG.warn(
-                        "agent: the data after the end of this commit log, {}, has expired on the master {};"
-                                + " restarting replication",
-                        plan.logEnd(),
+                        "agent: this commit log has expired up to offset {} on the master {}; restarting replication",
+                        expiredUntil,
                         master);
-                StoreTruncation.cut(store, plan.keep());
-            } else {
-                saveAndTruncate(plan.keep(), plan.sharedUntil());
             }
+            saveAndTruncate(plan.keep(), Math.max(plan.keep(), expiredUntil), plan.sharedUntil());
         }
         if (!plan.epochs().equals(starts(epochs.getAllEntries()))) {
             epochs.initCacheFromEntries(plan.epochs().stream()
@@ -202,8 +202,12 @@ public final class SlaveLogPreparation {
 
     /** Truncates the log to where it agrees with the master's. What lies behind may be the only copy, and is saved first. */
     void saveAndTruncate(long keep, OptionalLong sharedUntil) {
-        Optional<ByteRange> tail = Optional.of(new ByteRange(keep, Math.max(keep, log.end())));
-        if (keep < log.end() && !tail.equals(savedTail)) {
+        saveAndTruncate(keep, keep, sharedUntil);
+    }
+
+    private void saveAndTruncate(long keep, long saveFrom, OptionalLong sharedUntil) {
+        Optional<ByteRange> tail = Optional.of(new ByteRange(saveFrom, Math.max(saveFrom, log.end())));
+        if (saveFrom < log.end() && !tail.equals(savedTail)) {
             try {
                 LOG.warn(
                         "agent: the log agrees with that of the master {} up to {} and ends there now; the rest, up to"
@@ -211,7 +215,7 @@ public final class SlaveLogPreparation {
                         master,
                         keep,
                         log.end(),
-                        saved.saveTail(keep, originOf(keep, sharedUntil), Instant.now()));
+                        saved.saveTail(saveFrom, originOf(saveFrom, sharedUntil), Instant.now()));
             } catch (IOException e) {
                 throw new UncheckedIOException(
                         "the end of its commit log, from offset " + keep

@@ -26,5 +26,6 @@ public final class StoreSetup {
         // Each goes to the front of the list, so the skipped message reaches the other two in the order of the log.
         ReplicatedQueues.addTo(store, host);
         SkippedMessageDispatcher.addTo(store);
+        store.getDispatcherList().addFirst(new TornTailRepair(store));
     }
 }

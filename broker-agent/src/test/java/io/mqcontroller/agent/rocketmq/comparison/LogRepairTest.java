@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.core.comparison.RepairDecision;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,14 @@ class LogRepairTest {
         assertEquals(List.of(), differences());
         assertArrayEquals(
                 master.read(0, 4 * LogOnDisk.FILE_BYTES), slave.read(0, 4 * LogOnDisk.FILE_BYTES), "as mapped");
+    }
+
+    @Test
+    void tornPropertiesOfTheMasterDoNotOverwriteIntactOnes() throws Exception {
+        int end = ByteBuffer.wrap(master.read(0, Integer.BYTES)).getInt();
+        master.damage(end - 4, new byte[4]);
+
+        assertEquals(RepairDecision.MASTER_IS_DAMAGED, judge(differences().get(0)));
     }
 
     @Test

@@ -62,4 +62,11 @@ class LogAlignmentTest {
         NumberLog master = new NumberLog(0, List.of(1L, 2L, 4L), List.of(new Start(1, 0), new Start(2, 2)), true);
         assertEquals(Optional.of(new Aligned(2, EPOCHS, false)), SLAVE.alignedWith(master));
     }
+
+    @Test
+    void aLogThatHasForgottenItsFirstEpochIsNotFromBeforeControllers() {
+        NumberLog slave = new NumberLog(2, List.of(0L, 0L, 3L), List.of(new Start(2, 1)), false);
+        NumberLog master = new NumberLog(0, List.of(1L, 8L, 9L), List.of(new Start(1, 0), new Start(3, 1)), true);
+        assertEquals(Optional.of(new Aligned(0, List.of(), false)), slave.alignedWith(master));
+    }
 }

@@ -43,7 +43,7 @@ public record NumberLog(long begin, List<Long> messages, List<Start> starts, boo
 
     /** Whether an operator has to decide which of both logs is to stay. */
     public boolean needsOperator(NumberLog master) {
-        return master.leads && end() > 0 && LogAlignment.isFromBefore(starts, master.starts);
+        return master.leads && end() > 0 && LogAlignment.isFromBefore(starts, begin, master.starts);
     }
 
     @Override

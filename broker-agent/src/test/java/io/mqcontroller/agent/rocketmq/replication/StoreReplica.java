@@ -439,6 +439,7 @@ public final class StoreReplica implements AutoCloseable {
     /** The oldest files expire while the store is open. */
     void expireOpen(int files) {
         assertEquals(files, store.getCommitLog().deleteExpiredFile(0, 0, 0, true, files));
+        replication.truncateEpochFilePrefix(ranges().begin() - 1);
     }
 
     /** As after some days: the oldest files are gone. The store is closed. */

@@ -1,0 +1,104 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.agent.runtime.PrintingListener;
+import io.mqcontroller.agent.spi.Durability;
+import io.mqcontroller.agent.truncation.TruncationService;
+import io.mqcontroller.proto.controller.TruncationSummary;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Set;
+import org.apache.rocketmq.common.UtilAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests a former master that returns after the files of its epoch have expired on the other replicas. */
+@Tag("stores")
+class ExpiredEpochTest extends StoreScenario {
+    private StoreReplica old;
+    private StoreReplica next;
+
+    @BeforeEach
+    void replicateTheFirstEpoch() throws Exception {
+        old = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        next = new StoreReplica(folder.resolve("2"), 2, replicas).open();
+        old.lead(1, Set.of(1L));
+        old.write("common", 20);
+        next.follow(old, 1);
+        next.awaitAllOf(old);
+    }
+
+    @ParameterizedTest(name = "next epoch {0}, forgotten {1}, aged {2}, unreplicated {3}")
+    @CsvSource({
+        "5, false, false, 3, 3",
+        "5, false, true, 0, 0",
+        "5, true, true, 0, 0",
+        "5, true, true, 3, 3",
+        "2, true, false, 3, 3",
+        "5, true, false, 3, 23"
+    })
+    void onlyWhatMayBeUnreplicatedIsReported(int epoch, boolean forgotten, boolean aged, int unreplicated, int reported)
+            throws Exception {
+        failOverAndExpire(epoch, unreplicated);
+        if (forgotten) {
+            next.close();
+            EpochFile epochs = new EpochFile(folder.resolve("2/epochs").toString());
+            epochs.initCacheFromFile();
+            epochs.truncatePrefixByOffset(StoreReplica.FILE_BYTES);
+            next.open();
+        }
+        next.lead(6, Set.of(2L));
+        if (aged) {
+            Files.setLastModifiedTime(
+                    folder.resolve("1/commitlog").resolve(UtilAll.offset2FileName(0)), FileTime.fromMillis(0));
+        }
+
+        assertEquals(reported, reportedAfterFollowing(next));
+        assertEquals(reported > 0, Files.exists(folder.resolve("1/cut-off")));
+    }
+
+    @Test
+    void aRebuiltReplicaKnowsTheExpiredEpochsToo() throws Exception {
+        failOverAndExpire(5, 3);
+        StoreReplica rebuilt = new StoreReplica(folder.resolve("3"), 3, replicas).open();
+        rebuilt.follow(next, 5);
+        rebuilt.awaitAllOf(next);
+        rebuilt.lead(6, Set.of(3L));
+
+        assertEquals(3, reportedAfterFollowing(rebuilt));
+    }
+
+    private void failOverAndExpire(int epoch, int unreplicated) throws Exception {
+        next.lead(epoch, Set.of(2L));
+        old.write("unreplicated", unreplicated);
+        next.write("x".repeat(10_000), 15);
+        next.awaitAllReadable();
+        next.expireOpen(2);
+    }
+
+    private long reportedAfterFollowing(StoreReplica master) throws Exception {
+        old.follow(master, 6);
+        old.awaitAllOf(master);
+        old.assertSameAs(master);
+        Durability settings = new Durability(false, false, 1, 1, true, 72, false, false, List.of());
+        try (TruncationService service = new TruncationService(new TruncationService.Host(
+                folder.resolve("1/cut-off"),
+                null,
+                level -> 0,
+                old.roles()::alignedEpoch,
+                () -> settings,
+                new PrintingListener()))) {
+            service.start();
+            StoreReplica.within("the tails are counted")
+                    .until(() -> service.report().getCountedEpoch() == 6);
+            return service.report().getTruncationsList().stream()
+                    .mapToLong(TruncationSummary::getMessages)
+                    .sum();
+        }
+    }
+}

@@ -79,13 +79,11 @@ final class LossTracking implements AutoCloseable {
 
     private void updateWatermark() {
         try {
-            long confirmed = roles.leading() == null ? 0 : replication.committedOffset();
-            // The permit is checked afterwards: a fenced master acknowledges nothing, whatever its slaves have.
             replication
                     .ackWatermark()
                     .update(
                             settings.get().allAck(),
-                            writes.mayBegin() ? confirmed : 0,
+                            confirmedOffset(),
                             broker.getMessageStore().getMaxPhyOffset());
             failing = false;
         } catch (IOException | RuntimeException e) {
@@ -94,6 +92,18 @@ final class LossTracking implements AutoCloseable {
             }
             failing = true;
         }
+    }
+
+    private long confirmedOffset() {
+        if (roles.leading() != null) {
+            long committed = replication.committedOffset();
+            // The permit is checked afterwards: a fenced master acknowledges nothing, whatever its slaves have.
+            return writes.mayBegin() ? committed : 0;
+        }
+        // With SYNC_FLUSH an acknowledgement also waits for the master's disk, which the confirm offset does not show.
+        return roles.alignedEpoch() > 0 && !settings.get().syncFlush()
+                ? broker.getMessageStore().getConfirmOffset()
+                : 0;
     }
 
     @Override

@@ -118,6 +118,10 @@ final class ControllerLink implements AutoCloseable {
                 }
             } else if (frame.getRequestId() != 0) {
                 ControllerCodec.comparisonOrder(frame).ifPresent(replica::compareLog);
+                if (frame.hasHeartbeat()) {
+                    truncations.ifPresent(
+                            handler -> handler.onLostTails(frame.getHeartbeat().getLostTailsList()));
+                }
                 ControllerAnswer answer = ControllerCodec.answer(frame);
                 mailbox.accept(new AgentEvent.Answered(number, frame.getRequestId(), answer));
             } else if (frame.hasChanged()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Without all-ack there is no such limit. With it, a cleanly elected master has every acknowledged message, so a truncated one is
  * harmless unless it is older than that setting, or the whole SyncStateSet was seen to confirm it. The latter happens after an unclean
- * election, or when the new master has lost unflushed messages.
+ * election, or when the new master has lost unflushed messages. The offset lags, so the controllers have the last word.
  */
 public final class AckWatermark {
     private static final long UNLIMITED = Long.MAX_VALUE;
@@ -54,7 +54,7 @@ public final class AckWatermark {
     /**
      * Records the broker's state. From one thread at a time.
      *
-     * @param confirmed what the whole SyncStateSet has of this master's log; 0 on a slave
+     * @param confirmed what the whole SyncStateSet is known to have of this log
      */
     public void update(boolean allAck, long confirmed, long logEnd) throws IOException {
         long next = offset.updateAndGet(now -> allAck ? Math.min(Math.max(now, confirmed), logEnd) : UNLIMITED);

@@ -112,7 +112,17 @@ final class SavedTail {
 
     /** Durable on return. */
     void setState(TruncationState state) throws IOException {
-        TruncationSummary next = stored.toBuilder().setState(state).build();
+        write(stored.toBuilder().setState(state).build());
+    }
+
+    /** Durable on return. */
+    void markAcknowledged() throws IOException {
+        write(stored.toBuilder()
+                .setAcknowledged(TruncationAck.TRUNCATION_ACK_POSSIBLE)
+                .build());
+    }
+
+    private void write(TruncationSummary next) throws IOException {
         FileSync.replace(
                 directory.resolve(SUMMARY),
                 SavedTailFile.newBuilder()

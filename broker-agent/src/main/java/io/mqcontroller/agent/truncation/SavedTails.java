@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.truncation;
 
 import io.mqcontroller.agent.spi.AgentListener;
+import io.mqcontroller.proto.controller.TruncationAck;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationRequest;
@@ -67,6 +68,21 @@ final class SavedTails {
 
     private void add(SavedTail tail) {
         tails.put(tail.id(), tail);
+        warnIfLost(tail);
+    }
+
+    /** Turns these tails into losses if they counted as harmless. */
+    void markLost(List<String> ids) throws IOException {
+        for (String id : ids) {
+            SavedTail tail = tails.get(id);
+            if (tail != null && tail.summary().getAcknowledged() == TruncationAck.TRUNCATION_ACK_NEVER) {
+                tail.markAcknowledged();
+                warnIfLost(tail);
+            }
+        }
+    }
+
+    private void warnIfLost(SavedTail tail) {
         if (tail.isOpenLoss()) {
             log.warn(
                     "event=messages_truncated messages=" + tail.summary().getMessages() + " directory="

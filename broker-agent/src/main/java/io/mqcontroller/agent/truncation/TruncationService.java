@@ -10,6 +10,7 @@ import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,6 +36,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-truncated"));
     private volatile TruncationReport report = TruncationReport.getDefaultInstance();
     private volatile Set<String> disposable = Set.of();
+    private volatile List<String> lostTails = List.of();
     private int countedEpoch;
     private String lastFailure = "";
 
@@ -64,12 +66,18 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
 
     /** Whether the tail in this directory is known to be harmless, resent or dismissed. Any thread. */
     public boolean isDisposable(Path directory) {
-        return disposable.contains(directory.getFileName().toString());
+        String id = directory.getFileName().toString();
+        return disposable.contains(id) && !lostTails.contains(id);
     }
 
     @Override
     public TruncationReport report() {
         return report;
+    }
+
+    @Override
+    public void onLostTails(List<String> ids) {
+        lostTails = List.copyOf(ids);
     }
 
     @Override
@@ -126,6 +134,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
         try {
             tails.refresh();
             countedEpoch = Math.max(countedEpoch, epoch);
+            tails.markLost(lostTails);
         } catch (IOException e) {
             onFailure(e);
         }

@@ -97,6 +97,18 @@ class SavedTailsTest {
     }
 
     @Test
+    void aHarmlessTailThatTheControllersCallLostStaysALoss() throws Exception {
+        addMessages(3);
+        save(0);
+        assertFalse(tails.all().get(0).isOpenLoss());
+
+        tails.markLost(List.of("unknown", TailBuilder.ID));
+        restart();
+
+        assertTrue(tails.all().get(0).isOpenLoss());
+    }
+
+    @Test
     void aTailOfAnEarlierReleaseIsALossThatOnlyAnOperatorResends() throws Exception {
         List<String> bodies = addMessages(3);
         Files.write(tail.save(directory(), 0), new byte[3 << 20], StandardOpenOption.APPEND);

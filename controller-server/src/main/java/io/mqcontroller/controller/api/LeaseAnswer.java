@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.AckRule;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -13,13 +14,20 @@ import java.util.Optional;
  * @param ackRule the rule that the leader counts on; the sender must not use a weaker one
  * @param handOver order to hand the role of master over
  * @param logOrder order to compare the log with the master's
+ * @param lostTails the sender's saved tails that may hold acknowledged messages, contrary to its report
  */
 public record LeaseAnswer(
-        RoleView view, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver, Optional<LogOrder> logOrder) {
+        RoleView view,
+        long leaseMs,
+        AckRule ackRule,
+        Optional<HandOverOrder> handOver,
+        Optional<LogOrder> logOrder,
+        List<String> lostTails) {
     public LeaseAnswer {
         Objects.requireNonNull(view, "view");
         Objects.requireNonNull(ackRule, "ackRule");
         Objects.requireNonNull(handOver, "handOver");
         Objects.requireNonNull(logOrder, "logOrder");
+        lostTails = List.copyOf(lostTails);
     }
 }

@@ -30,6 +30,15 @@ public final class LossAccounting {
     /** Says up to which offset a replica had messages that may have been acknowledged. */
     public record LogEnd(BrokerId replica, long offset) {}
 
+    /** Describes an election whose winner may have lost unflushed messages after this offset, although no heartbeat shows it. */
+    public record Doubt(int masterEpoch, long offset) {}
+
+    /** Whether the replica has restarted in a way that can lose unflushed messages. */
+    public static boolean mayHaveLostTail(BrokerGroup group, LivenessView live, BrokerId id) {
+        return new Candidates(group, live).standing(id) != Candidates.Standing.INTACT
+                && !live.of(id).candidacy().tailKept();
+    }
+
     /** The most that the replica's log is known to have held. A mark is outdated by a report of the same process. */
     public static long knownEnd(Replica replica, ReplicaReport report) {
         return replica.mark().hasRestarted() || report.maxOffset() < 0
@@ -64,7 +73,7 @@ public final class LossAccounting {
                 losses.stream().filter(loss -> loss.truncation().isEmpty()).toList();
         if (estimates.size() >= MAX_ESTIMATES) {
             next.remove(estimates.stream()
-                    .filter(loss -> !loss.isOpen())
+                    .filter(loss -> isDisposable(loss, losses))
                     .findFirst()
                     .orElse(estimates.get(0)));
         }
@@ -73,19 +82,49 @@ public final class LossAccounting {
     }
 
     /** The losses after a replica's report. An open loss stays open if its files have disappeared. */
-    public static List<MessageLoss> reported(List<MessageLoss> losses, BrokerId replica, Truncations report) {
+    public static List<MessageLoss> reported(
+            List<MessageLoss> losses, BrokerId replica, Truncations report, List<Doubt> doubts) {
         List<MessageLoss> next = new ArrayList<>(losses);
-        next.removeIf(loss -> loss.replica().equals(replica) && isObsolete(loss, report));
+        next.removeIf(loss -> loss.replica().equals(replica) && isDisposable(loss, losses) && isObsolete(loss, report));
         // The newest first, so that an estimate goes to the tail that ends nearest to its election.
         report.tails().stream()
                 .sorted(Comparator.comparingInt(Truncation::lastEpoch).reversed())
-                .forEach(tail -> merge(next, replica, tail));
+                .forEach(tail -> merge(next, replica, tail, mayBeAcknowledged(tail, losses, doubts)));
         return next;
     }
 
+    /** An agent's verdict assumes that every later master had all acknowledged messages, which only the controllers know. */
+    private static boolean mayBeAcknowledged(Truncation tail, List<MessageLoss> losses, List<Doubt> doubts) {
+        return losses.stream().anyMatch(loss -> electionOf(loss) > tail.firstEpoch())
+                || doubts.stream()
+                        .anyMatch(doubt ->
+                                doubt.masterEpoch() > tail.firstEpoch() && doubt.offset() <= tail.fromOffset());
+    }
+
+    /** The newest unclean election stays on record, for replicas that return later. */
+    private static boolean isDisposable(MessageLoss loss, List<MessageLoss> losses) {
+        return !loss.isOpen()
+                && (!loss.isUnclean()
+                        || losses.stream()
+                                .anyMatch(other -> other.isUnclean() && electionOf(other) > electionOf(loss)));
+    }
+
+    private static int electionOf(MessageLoss loss) {
+        return loss.estimate().map(Estimate::masterEpoch).orElse(0);
+    }
+
+    /** The ids of the replica's tails that are open losses, although its agent takes them for harmless. */
+    public static List<String> misjudgedTails(List<MessageLoss> losses, BrokerId replica) {
+        return losses.stream()
+                .filter(loss -> loss.isOpen() && loss.replica().equals(replica))
+                .flatMap(loss -> loss.truncation().stream())
+                .filter(tail -> tail.acknowledged() == Truncation.Acknowledged.NEVER)
+                .map(Truncation::id)
+                .toList();
+    }
+
     private static boolean isObsolete(MessageLoss loss, Truncations report) {
-        if (loss.isOpen()
-                || loss.truncation().isEmpty()
+        if (loss.truncation().isEmpty()
                 || report.countedEpoch() == 0
                 || report.tails().stream().anyMatch(tail -> tail.id().equals(loss.id()))) {
             return false;
@@ -96,22 +135,24 @@ public final class LossAccounting {
                 || loss.truncation().get().state() != Truncation.State.OPEN;
     }
 
-    private static void merge(List<MessageLoss> losses, BrokerId replica, Truncation tail) {
+    private static void merge(List<MessageLoss> losses, BrokerId replica, Truncation tail, boolean inDoubt) {
         List<MessageLoss> own =
                 losses.stream().filter(loss -> loss.replica().equals(replica)).toList();
         Optional<MessageLoss> same = own.stream()
                 .filter(loss -> loss.truncation().isPresent() && loss.id().equals(tail.id()))
                 .findFirst();
+        // An election after the truncation does not change the verdict.
+        State state =
+                stateOf(tail, same.map(loss -> loss.state() != State.HARMLESS).orElse(inDoubt));
         if (same.isEmpty()
                 && losses.stream().filter(loss -> loss.truncation().isPresent()).count() >= MAX_TAILS
-                && !makeRoom(losses, tail)) {
+                && !makeRoom(losses, state)) {
             return;
         }
         Optional<MessageLoss> known = same.or(() -> own.stream()
                 .filter(loss -> loss.truncation().isEmpty()
                         && loss.estimate().orElseThrow().masterEpoch() > tail.lastEpoch())
                 .findFirst());
-        State state = stateOf(tail, known.filter(MessageLoss::isUnclean).isPresent());
         // A dismissed estimate opens again, because its messages can now be recovered.
         boolean dismissed = state == State.OPEN
                 && same.filter(loss -> loss.state() == State.DISMISSED).isPresent();
@@ -125,18 +166,18 @@ public final class LossAccounting {
     }
 
     /** Resolved tails must not hide an open one. */
-    private static boolean makeRoom(List<MessageLoss> losses, Truncation tail) {
-        return stateOf(tail, false) == State.OPEN
+    private static boolean makeRoom(List<MessageLoss> losses, State state) {
+        return state == State.OPEN
                 && losses.stream()
-                        .filter(loss -> !loss.isOpen() && loss.truncation().isPresent())
+                        .filter(loss ->
+                                isDisposable(loss, losses) && loss.truncation().isPresent())
                         .min(Comparator.comparing(loss -> loss.state() == State.DISMISSED))
                         .map(losses::remove)
                         .orElse(false);
     }
 
-    /** All-ack proves nothing about the winner of an unclean election. */
-    private static State stateOf(Truncation tail, boolean unclean) {
-        if (tail.isEmpty() || tail.acknowledged() == Truncation.Acknowledged.NEVER && !unclean) {
+    private static State stateOf(Truncation tail, boolean inDoubt) {
+        if (tail.isEmpty() || tail.acknowledged() == Truncation.Acknowledged.NEVER && !inDoubt) {
             return State.HARMLESS;
         }
         return switch (tail.state()) {

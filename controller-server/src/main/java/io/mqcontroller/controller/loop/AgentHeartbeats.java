@@ -5,6 +5,7 @@ import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.decide.LossAccounting;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.HeartbeatResult;
@@ -126,7 +127,8 @@ final class AgentHeartbeats {
                         granted.map(LeaseSettings::leaseMs).orElse(0L),
                         granted.isPresent() ? heartbeat.ackRule() : grants.ruleCountedOn(group, heartbeat.id()),
                         switchOvers.orderFor(heartbeat),
-                        logOrders.orderFor(heartbeat))));
+                        logOrders.orderFor(heartbeat),
+                        LossAccounting.misjudgedTails(group.losses(), heartbeat.id()))));
     }
 
     /** Takes the heartbeat in without an answer. Returns the refusal if it does not count. */

@@ -3,6 +3,7 @@ package io.mqcontroller.controller.mastership;
 import io.mqcontroller.controller.api.ControllerService.DismissLosses;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.decide.LossAccounting;
+import io.mqcontroller.controller.decide.LossAccounting.Doubt;
 import io.mqcontroller.controller.decide.LossAccounting.LogEnd;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Records the losses of messages: an estimate at each failover, the agents' exact counts, and dismissals.
@@ -28,10 +30,14 @@ import java.util.function.Predicate;
  * is none. That estimate therefore waits for the winner's first heartbeat under its new epoch.
  */
 public final class Losses implements LeaderTask {
+    private static final int MAX_DOUBTS = 8;
+
     private final LoopClock clock;
     private final DecisionLog log;
     private final LogMarks marks;
     private final Map<GroupKey, Pending> pending = new HashMap<>();
+    /** The newest first. They are not replicated, because they are no losses. */
+    private final Map<GroupKey, List<Doubt>> doubts = new HashMap<>();
 
     private record Pending(int masterEpoch, LogEnd required) {}
 
@@ -57,6 +63,14 @@ public final class Losses implements LeaderTask {
         Optional<LogEnd> required = LossAccounting.requiredEnd(before, live, winner, change.unclean());
         if (change.unclean()) {
             return required.map(end -> estimate(before, new Pending(change.masterEpoch(), end), offset, true));
+        }
+        if (LossAccounting.mayHaveLostTail(before, live, winner)) {
+            doubts.keySet().removeIf(key -> log.group(key).isEmpty());
+            doubts.merge(
+                    before.key(), List.of(new Doubt(change.masterEpoch(), offset)), (older, newest) -> Stream.concat(
+                                    newest.stream(), older.stream())
+                            .limit(MAX_DOUBTS)
+                            .toList());
         }
         required.filter(end -> end.offset() > offset)
                 .ifPresent(end -> pending.put(before.key(), new Pending(change.masterEpoch(), end)));
@@ -92,7 +106,8 @@ public final class Losses implements LeaderTask {
         if (report.tails().isEmpty() && group.losses().isEmpty() || !marks.mayRecord()) {
             return;
         }
-        List<MessageLoss> next = LossAccounting.reported(group.losses(), replica, report);
+        List<MessageLoss> next =
+                LossAccounting.reported(group.losses(), replica, report, doubts.getOrDefault(group.key(), List.of()));
         if (next.equals(group.losses())) {
             return;
         }

@@ -59,6 +59,7 @@ public final class AgentAnswers {
         HeartbeatReply.Builder reply = HeartbeatReply.newBuilder()
                 .setGroup(of(answer.view()))
                 .setLeaseMs(answer.leaseMs())
+                .addAllLostTails(answer.lostTails())
                 .setAckRule(
                         answer.ackRule() == AckRule.ALL_IN_SYNC
                                 ? io.mqcontroller.proto.controller.AckRule.ALL_IN_SYNC

@@ -9,9 +9,11 @@ import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
+import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MessageLoss.State;
@@ -23,6 +25,9 @@ import io.mqcontroller.controller.state.Truncations;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how losses are estimated, counted, reported and resolved. */
 class MessageLossTest {
@@ -50,8 +55,12 @@ class MessageLossTest {
     }
 
     private void report(Truncation... tails) {
-        one.broker.beating = true;
-        one.status = new AgentStatus(
+        report(one, tails);
+    }
+
+    private void report(Agent agent, Truncation... tails) {
+        agent.broker.beating = true;
+        agent.status = new AgentStatus(
                 0,
                 0,
                 List.of(),
@@ -62,6 +71,15 @@ class MessageLossTest {
                 Optional.of(new Truncations(List.of(tails), 0, 2)),
                 Optional.empty());
         agents.pass(2_000);
+    }
+
+    private void electUncleanly() {
+        one.kill();
+        agents.pass(4_000);
+        h.ask(
+                        RequestHandler::electMaster,
+                        new ControllerService.ElectMaster(CoreHarness.ref("g"), Optional.of(two.id()), true, true))
+                .value();
     }
 
     private MessageLoss onlyLoss() {
@@ -151,16 +169,62 @@ class MessageLossTest {
         one.rule = AckRule.ALL_IN_SYNC;
         agents.inSync("g", 1);
         write(9_000, 1_000);
-        one.kill();
-        agents.pass(4_000);
-        h.ask(
-                        RequestHandler::electMaster,
-                        new ControllerService.ElectMaster(CoreHarness.ref("g"), Optional.of(two.id()), true, true))
-                .value();
+        electUncleanly();
         assertEquals(8_000, onlyLoss().bytes());
         report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
         assertEquals("t", onlyLoss().id());
         assertTrue(onlyLoss().isOpen());
+    }
+
+    @ParameterizedTest(name = "the old master's loss is resolved: {0}")
+    @ValueSource(booleans = {false, true})
+    void aSlavesTailIsALossAfterAnUncleanElection(boolean resolved) {
+        Agent three = agents.start("g", 3);
+        one.rule = AckRule.ALL_IN_SYNC;
+        agents.inSync("g", 1);
+        write(9_000, 1_000);
+        three.kill();
+        electUncleanly();
+        if (resolved) {
+            report(Tails.of("old", Acknowledged.POSSIBLE, Truncation.State.DISMISSED, 0));
+            report();
+        }
+
+        report(three, Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
+
+        assertTrue(h.group("g").losses().get(1).isOpen());
+        assertEquals(List.of("t"), three.beat().value().lostTails());
+    }
+
+    @Test
+    void aLaterUncleanElectionLeavesAHarmlessTailHarmless() {
+        agents.inSync("g", 1);
+        write(9_000, 1_000);
+        report(two, Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
+
+        electUncleanly();
+        agents.pass(2_000);
+
+        assertEquals(State.HARMLESS, h.group("g").losses().get(0).state());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, OPEN", "true, HARMLESS"})
+    void aTailIsALossIfTheWinnerMayHaveLostUnflushedMessages(boolean tailKept, State expected) {
+        one.rule = AckRule.ALL_IN_SYNC;
+        write(1_000, 1_000);
+        two.kill();
+        one.kill();
+        agents.pass(3_000);
+        two.broker.beating = true;
+        two.candidacy = new Candidacy(0, 1_000, 0, tailKept, true);
+        two.register();
+        agents.pass(2 * LivenessSettings.DEFAULT.restartWaitMs());
+        assertEquals(2, h.master("g"));
+
+        report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));
+
+        assertEquals(expected, onlyLoss().state());
     }
 
     @Test

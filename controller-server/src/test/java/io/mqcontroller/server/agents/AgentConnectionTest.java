@@ -188,7 +188,8 @@ class AgentConnectionTest {
                 2_000,
                 AckRule.ALL_IN_SYNC,
                 Optional.empty(),
-                Optional.empty())));
+                Optional.empty(),
+                List.of())));
         ServerFrame answer = agent.call(request()
                 .setHeartbeat(heartbeat()
                         .setRegisteredMs(60_000)

@@ -155,7 +155,8 @@ public final class FakeControllerService implements ControllerService {
     @Override
     public CompletionStage<Reply<LeaseAnswer>> agentHeartbeat(AgentHeartbeat heartbeat) {
         return answer(
-                heartbeat, new LeaseAnswer(view(GROUP, true), 0, AckRule.WEAKER, Optional.empty(), Optional.empty()));
+                heartbeat,
+                new LeaseAnswer(view(GROUP, true), 0, AckRule.WEAKER, Optional.empty(), Optional.empty(), List.of()));
     }
 
     @Override

@@ -43,6 +43,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -119,7 +120,8 @@ final class AgentAssembly {
                 new ClientForwarding.Masters(writes::mayBegin, ownAddress, this::otherMaster),
                 config.relaySendsAtStopMs());
         tables = new BrokerTables(
-                broker, files, this::isMaster, () -> ReplicatedQueues.of(store).compareNow());
+                broker, files, this::isMaster, this::acknowledgingReplicas, () -> ReplicatedQueues.of(store)
+                        .compareNow());
         replication =
                 new ConfirmedHaService(this::checkSlavesSoon, this::logOf, this::isInSyncStateSet, tables.topicGuard());
         held = new HeldWrites(
@@ -193,6 +195,10 @@ final class AgentAssembly {
 
     private boolean isInSyncStateSet() {
         return Staleness.isMember(agent.status());
+    }
+
+    private Set<Long> acknowledgingReplicas() {
+        return replication.commitRule().members();
     }
 
     private boolean isMaster() {

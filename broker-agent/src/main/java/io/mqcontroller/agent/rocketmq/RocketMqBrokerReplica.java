@@ -152,7 +152,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             if (slave.getSlaveId() > 0
                     && slave.getCurrentState() == HAConnectionState.TRANSFER
                     && !damageReports.isDamaged(slave.getSlaveId())
-                    && !waitsForQueues(slave.getSlaveId())) {
+                    && !waitsForQueues(slave.getSlaveId())
+                    && !waitsForTables(slave)) {
                 long acked = slave.getSlaveAckOffset();
                 slaves.add(new SlaveProgress(
                         slave.getSlaveId(),
@@ -169,6 +170,12 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     /** A slave joins the SyncStateSet only after it has compared its queues: an unfit member is elected if there is no other. */
     private boolean waitsForQueues(long slaveId) {
         return queues.isComparing(slaveId) && !replication.getSyncStateSet().contains(slaveId);
+    }
+
+    private boolean waitsForTables(AutoSwitchHAConnection slave) {
+        return !slave.isAsyncLearner()
+                && !replication.getSyncStateSet().contains(slave.getSlaveId())
+                && !tables.admit(slave.getSlaveId());
     }
 
     /** Counts messages, but not at each call: slaves confirm much more often than their progress is asked for. */

@@ -11,7 +11,9 @@ public enum AgentRequest {
     QUEUE_STATES(19_010),
     QUEUE_ENTRIES(19_011),
     RESEND_CHECK(19_020),
-    RESEND_STORE(19_021);
+    RESEND_STORE(19_021),
+    TABLE_ENTRIES(19_040),
+    RESTORE_OFFSETS(19_041);
 
     private static final int FIRST_RESERVED = 19_000;
     private static final int LAST_RESERVED = 19_099;

@@ -32,6 +32,12 @@ public enum BrokerState {
             REPLICATED,
             "config/consumerOffset.json config/lmqConsumerOffset.json config/consumerOffsets",
             "ConsumerOffsetManager PopReviveService"),
+    /** The stamps and deletions of these tables' entries, and the changes that their files still lack. */
+    TABLE_JOURNALS(
+            REPLICATED,
+            "config/topics.journal config/topicQueueMapping.journal config/subscriptionGroup.journal"
+                    + " config/forbidden.journal config/messageRequestMode.journal config/users.journal config/acls.journal",
+            ""),
     /** Holds topics, groups and consumer offsets in some configurations. */
     METADATA_DATABASE(REPLICATED, "config/rdb config/metadata", ""),
     USERS(REPLICATED, "config/users", ""),

@@ -44,6 +44,9 @@ public final class CompatibilityTable {
     /** Nor for this one, which deletes several topics. */
     public static final int DELETE_TOPIC_LIST = 5002;
 
+    public static final int DELETE_GROUP_LIST = 5003;
+    public static final int UPDATE_GROUP_LIST = 225;
+
     private static final String STORE = "store/DefaultMessageStore";
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
     private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
@@ -141,6 +144,14 @@ public final class CompatibilityTable {
         REMOVE_OFFSETS(OFFSETS, "removeConsumerOffset", "(Ljava/lang/String;)V"),
         PENDING_RESETS(OFFSETS, "resetOffsetTable", "Ljava/util/concurrent/ConcurrentMap;"),
         PUT_TOPIC("broker/topic/TopicConfigManager", "putTopicConfig", operator("common/TopicConfig")),
+        REMOVE_TOPIC(
+                "broker/topic/TopicConfigManager",
+                "removeTopicConfig",
+                "(Ljava/lang/String;)Lorg/apache/rocketmq/common/TopicConfig;"),
+        REMOVE_GROUP(
+                "broker/subscription/SubscriptionGroupManager",
+                "removeSubscriptionGroupConfig",
+                "(Ljava/lang/String;)Lorg/apache/rocketmq/remoting/protocol/subscription/SubscriptionGroupConfig;"),
         PUT_GROUP(
                 "broker/subscription/SubscriptionGroupManager",
                 "putSubscriptionGroupConfig",
@@ -280,6 +291,22 @@ public final class CompatibilityTable {
             constant(REQUESTS, "CLEAN_EXPIRED_CONSUMEQUEUE", RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE),
             constant(REQUESTS, "CLEAN_UNUSED_TOPIC", RequestCode.CLEAN_UNUSED_TOPIC),
             constant(REQUESTS, "DELETE_TOPIC_IN_BROKER_LIST", DELETE_TOPIC_LIST).onlyWith(Trait.DELETES_TOPIC_LISTS),
+            constant(REQUESTS, "DELETE_SUBSCRIPTION_GROUP_LIST", DELETE_GROUP_LIST)
+                    .onlyWith(Trait.DELETES_TOPIC_LISTS),
+            constant(REQUESTS, "UPDATE_AND_CREATE_TOPIC", RequestCode.UPDATE_AND_CREATE_TOPIC),
+            constant(REQUESTS, "UPDATE_AND_CREATE_TOPIC_LIST", RequestCode.UPDATE_AND_CREATE_TOPIC_LIST),
+            constant(REQUESTS, "UPDATE_AND_CREATE_STATIC_TOPIC", RequestCode.UPDATE_AND_CREATE_STATIC_TOPIC),
+            constant(REQUESTS, "UPDATE_AND_CREATE_SUBSCRIPTIONGROUP", RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP),
+            constant(REQUESTS, "DELETE_SUBSCRIPTIONGROUP", RequestCode.DELETE_SUBSCRIPTIONGROUP),
+            constant(REQUESTS, "UPDATE_AND_GET_GROUP_FORBIDDEN", RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN),
+            constant(REQUESTS, "AUTH_CREATE_USER", RequestCode.AUTH_CREATE_USER),
+            constant(REQUESTS, "AUTH_UPDATE_USER", RequestCode.AUTH_UPDATE_USER),
+            constant(REQUESTS, "AUTH_DELETE_USER", RequestCode.AUTH_DELETE_USER),
+            constant(REQUESTS, "AUTH_CREATE_ACL", RequestCode.AUTH_CREATE_ACL),
+            constant(REQUESTS, "AUTH_UPDATE_ACL", RequestCode.AUTH_UPDATE_ACL),
+            constant(REQUESTS, "AUTH_DELETE_ACL", RequestCode.AUTH_DELETE_ACL),
+            constant(REQUESTS, "SET_MESSAGE_REQUEST_MODE", RequestCode.SET_MESSAGE_REQUEST_MODE),
+            constant(REQUESTS, "GET_ALL_SUBSCRIPTIONGROUP_CONFIG", RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG),
             constant(REQUESTS, "GET_TOPIC_CONFIG", RequestCode.GET_TOPIC_CONFIG),
             constant(REQUESTS, "GET_BROKER_EPOCH_CACHE", RequestCode.GET_BROKER_EPOCH_CACHE),
             constant(REQUESTS, "GET_BROKER_RUNTIME_INFO", RequestCode.GET_BROKER_RUNTIME_INFO),

@@ -1,10 +1,13 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
 import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
@@ -36,6 +39,27 @@ public final class ConfigStorage {
                     RemotingSerializable.toJson(group, false), SubscriptionGroupConfig.class);
             update.setAttributes(new HashMap<>());
             groups.updateSubscriptionGroupConfig(update);
+        }
+    }
+
+    /** Removes a topic without rewriting the file of all topics. */
+    public static void remove(TopicConfigManager topics, String topic) {
+        HiddenAccess.call(CompatibilityTable.Hidden.REMOVE_TOPIC, topics, topic);
+    }
+
+    /** Removes a group without rewriting the file of all groups. */
+    public static void remove(SubscriptionGroupManager groups, String group) {
+        HiddenAccess.call(CompatibilityTable.Hidden.REMOVE_GROUP, groups, group);
+    }
+
+    /** Replaces a group's read bans, so that the next {@code persist} includes them. */
+    public static void setReadBans(SubscriptionGroupManager groups, String group, Map<String, Integer> bans) {
+        groups.getForbiddenTable()
+                .compute(group, (same, before) -> bans.isEmpty() ? null : new ConcurrentHashMap<>(bans));
+        if (groups.getClass().getSimpleName().startsWith("RocksDB")) {
+            // This manager stores all bans of a group when one of them is updated.
+            groups.updateForbidden(
+                    group, bans.keySet().stream().findAny().orElse(""), PermName.INDEX_PERM_READ, !bans.isEmpty());
         }
     }
 

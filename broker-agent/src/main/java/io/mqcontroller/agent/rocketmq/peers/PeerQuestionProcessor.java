@@ -27,7 +27,8 @@ public final class PeerQuestionProcessor implements NettyRequestProcessor {
         return false;
     }
 
-    private static RemotingCommand response(RemotingCommand request, byte[] answer, Throwable failure) {
+    /** Makes the response of a processor that responds later. */
+    public static RemotingCommand response(RemotingCommand request, byte[] answer, Throwable failure) {
         RemotingCommand response = failure == null
                 ? RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null)
                 : RemotingCommand.createResponseCommand(

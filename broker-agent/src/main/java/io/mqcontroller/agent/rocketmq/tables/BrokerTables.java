@@ -1,19 +1,37 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.store.SyncedCopies;
+import io.mqcontroller.agent.tables.SlaveRoster;
+import io.mqcontroller.agent.tables.Table;
+import io.mqcontroller.agent.tables.TableFeed;
+import io.mqcontroller.agent.tables.TableReplica;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
 /** The tables beside a broker's log: a slave copies them from its master, a master sends them to its slaves. */
 public final class BrokerTables {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final long FLUSH_PERIOD_MS = 250;
     private static final String BEHIND = "its topic and subscription tables are behind";
 
     private final BrokerController broker;
@@ -22,34 +40,83 @@ public final class BrokerTables {
     private final ScheduledThreadPoolExecutor answers;
     private final ChangesServer server;
     private final Supplier<BooleanSupplier> compareQueues;
+    private final BooleanSupplier leads;
+    private final SlaveRoster slaves;
+    private final List<ReplicatedTable> tables = new CopyOnWriteArrayList<>();
+    private final ReplicatedTable topics;
+    private final FollowerLoop flushes =
+            new FollowerLoop("mqagent-flush-tables", "the flush of broker metadata", 1_000);
     private volatile MetadataSync copy;
 
     /**
      * @param leads whether this broker is master
+     * @param members the replicas that a message waits for with all-ack
      * @param compareQueues starts a comparison of a slave's queues with the master's; its result tells whether that has finished
      */
     public BrokerTables(
             BrokerController broker,
             SyncedCopies files,
             BooleanSupplier leads,
+            Supplier<Set<Long>> members,
             Supplier<BooleanSupplier> compareQueues) {
         this.compareQueues = compareQueues;
         this.broker = broker;
-        answers = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "mqagent-tables"));
+        answers = new ScheduledThreadPoolExecutor(1, BrokerAgent.daemons("mqagent-tables"));
         offsets = new OffsetTable(broker.getConsumerOffsetManager());
-        durableTopics = new DurableTopics(broker.getTopicConfigManager(), files);
-        server = new ChangesServer(broker, offsets, new ConfigTables(broker, durableTopics), leads, answers);
+        this.leads = leads;
+        slaves = new SlaveRoster(members, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        server = new ChangesServer(broker, offsets, slaves, leads, answers);
+        topics = replicate(new TopicTable(broker, files));
+        replicate(new MappingTable(broker, files));
+        replicate(new GroupTable(broker, files));
+        replicate(new ReadBanTable(broker, files));
+        replicate(new RequestModeTable(broker, files));
+        AuthTable.of(broker.getAuthConfig()).forEach(this::replicate);
+        durableTopics = new DurableTopics(broker.getTopicConfigManager(), topics);
+        // The journals keep what a failed flush has not written.
+        flushes.start(this::flush, failure -> {});
     }
 
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+    /** Adds a table to those that slaves replicate and a switchover waits for. To be called before the broker's first role. */
+    public ReplicatedTable replicate(Table<?> table) {
+        Path directory = Path.of(broker.getMessageStoreConfig().getStorePathRootDir(), "config");
+        try {
+            ReplicatedTable added = new ReplicatedTable(
+                    new TableReplica(table, directory),
+                    new TableFeed.Context(
+                            slaves,
+                            () -> broker.getMessageStore().getStateMachineVersion(),
+                            warning -> LOG.warn("agent: {}", warning)));
+            tables.add(added);
+            return added;
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "cannot read the journal of " + table.name() + " in " + directory
+                            + "; check the disk and the file's permissions",
+                    e);
+        }
+    }
+
+    private long flush() throws Exception {
+        for (ReplicatedTable table : tables) {
+            table.flushIfDue();
+        }
+        return FLUSH_PERIOD_MS;
     }
 
     /** Serves the tables to slaves at a port; they ask at the broker's ports for clients. */
     public void serveAt(RemotingServer port) {
         port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), server, null);
+        GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
+        port.registerProcessor(
+                AgentRequest.TABLE_ENTRIES.code(), group.guard(new TableServer(tables, slaves, leads)), null);
+        port.registerProcessor(
+                AgentRequest.RESTORE_OFFSETS.code(),
+                group.guard(new OffsetRestore(
+                        broker, () -> leads.getAsBoolean() && !topics.replica().isVerified())),
+                answers);
+        port.registerRPCHook(new ConfirmationHook(
+                tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet()));
     }
 
     /** Copies the tables from this master from now on, and from no other broker; null: this broker is the master. */
@@ -57,15 +124,16 @@ public final class BrokerTables {
         if (copy != null) {
             copy.end();
         }
+        tables.forEach(table -> table.setMaster(masterAddress == null));
         broker.getSlaveSynchronize().setMasterAddr(masterAddress);
         copy = masterAddress == null
                 ? null
-                : new MetadataSync(broker, masterAddress, offsets, durableTopics, compareQueues);
+                : new MetadataSync(new MasterClient(broker, masterAddress), tables, offsets, compareQueues);
         if (copy == null) {
             offsets.resets().activate();
         } else {
             offsets.resets().hold();
-            daemon(copy, "mqagent-copy-tables").start();
+            copy.start();
         }
     }
 
@@ -81,7 +149,7 @@ public final class BrokerTables {
 
     /** Keeps a slave from confirming a message whose topic it could lose. */
     public TopicGuard topicGuard() {
-        return new TopicGuard(durableTopics::isDurable, topics -> refreshTopics(topics, Long.MAX_VALUE));
+        return new TopicGuard(topics.replica()::isStored, names -> refreshTopics(names, Long.MAX_VALUE));
     }
 
     /** Keeps a master from appending a message whose topic it could lose. */
@@ -132,11 +200,12 @@ public final class BrokerTables {
 
     /** The master that is followed; empty: this broker is the master, or follows none yet. */
     public Optional<FollowedMaster> master() {
-        return Optional.ofNullable(copy).map(now -> new FollowedMaster(now.master(), now.answered()));
+        return Optional.ofNullable(copy).map(MetadataSync::master);
     }
 
     /** Begins a hand-over: all slaves are to have the tables as they are now. Does not wait; {@link #has} tells. */
     public void handOver() {
+        feeds().forEach(TableFeed::handOver);
         server.handOver();
     }
 
@@ -145,7 +214,21 @@ public final class BrokerTables {
      * one is not waited for.
      */
     public boolean has(long brokerId) {
-        return server.has(brokerId);
+        return server.has(brokerId) && feeds().allMatch(feed -> feed.hasHandOver(brokerId));
+    }
+
+    /** Whether a slave outside the SyncStateSet has every confirmed change, and so may join. Later changes wait for it. */
+    public boolean admit(long brokerId) {
+        if (!feeds().allMatch(feed -> feed.keepsUp(brokerId))) {
+            return false;
+        }
+        // In this order, so that no change is confirmed without the slave after the check.
+        slaves.onAdmission(brokerId);
+        return feeds().allMatch(feed -> feed.hasPromised(brokerId));
+    }
+
+    private Stream<TableFeed> feeds() {
+        return tables.stream().flatMap(table -> table.feed().stream());
     }
 
     public synchronized void close() {
@@ -153,5 +236,18 @@ public final class BrokerTables {
             copy.end();
         }
         answers.shutdownNow();
+        flushes.end();
+        for (ReplicatedTable table : tables) {
+            try {
+                table.close();
+            } catch (IOException e) {
+                LOG.warn(
+                        "agent: {} could not be flushed; the next start reads its journal: {}",
+                        table.name(),
+                        e.toString());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

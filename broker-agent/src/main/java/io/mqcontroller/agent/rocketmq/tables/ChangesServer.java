@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 import io.mqcontroller.agent.tables.ChangesReply;
 import io.mqcontroller.agent.tables.ChangesRequest;
 import io.mqcontroller.agent.tables.OffsetChanges;
+import io.mqcontroller.agent.tables.SlaveRoster;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +17,12 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
- * Answers the requests of slaves for changes of the master's tables. An answer waits for as long as the slave says, so
+ * Answers the requests of slaves for changes of the master's offsets. An answer waits for as long as the slave says, so
  * that each slave asks all the time, and can be told at once that the role is about to be given away.
  */
 final class ChangesServer implements NettyRequestProcessor {
@@ -44,7 +46,7 @@ final class ChangesServer implements NettyRequestProcessor {
     private final BrokerController broker;
     private final BooleanSupplier leads;
     private final OffsetChanges offsets;
-    private final ConfigTables config;
+    private final SlaveRoster slaves;
     private final ScheduledExecutorService thread;
     private final Map<Long, Question> newest = new ConcurrentHashMap<>();
     private volatile long handOver = NO_HAND_OVER;
@@ -61,7 +63,7 @@ final class ChangesServer implements NettyRequestProcessor {
     ChangesServer(
             BrokerController broker,
             OffsetTable table,
-            ConfigTables config,
+            SlaveRoster slaves,
             BooleanSupplier leads,
             ScheduledExecutorService thread) {
         this.broker = broker;
@@ -69,7 +71,7 @@ final class ChangesServer implements NettyRequestProcessor {
         this.thread = thread;
         offsets =
                 new OffsetChanges(table::read, () -> ThreadLocalRandom.current().nextLong(), MAX_PAGE_BYTES, MAX_GONE);
-        this.config = config;
+        this.slaves = slaves;
     }
 
     @Override
@@ -79,6 +81,9 @@ final class ChangesServer implements NettyRequestProcessor {
         if (!mistake.isEmpty()) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, mistake);
         }
+        if (request.getExtFields() == null || !request.getExtFields().containsKey(MasterClient.FOLLOWS_ENTRIES)) {
+            slaves.onOlderAgent(asked.brokerId());
+        }
         take(new Question(ctx, request, asked, System.nanoTime(), new AtomicBoolean()));
         return null;
     }
@@ -86,6 +91,11 @@ final class ChangesServer implements NettyRequestProcessor {
     @Override
     public boolean rejectRequest() {
         return false;
+    }
+
+    /** Older agents copy a whole table when its version differs from theirs. */
+    private static String text(DataVersion version) {
+        return version.getStateVersion() + "/" + version.getTimestamp() + "/" + version.getCounter();
     }
 
     private String mistake(ChangesRequest asked) {
@@ -138,8 +148,12 @@ final class ChangesServer implements NettyRequestProcessor {
             long beganNanos = System.nanoTime();
             OffsetChanges.Page changed = offsets.since(question.asked().known());
             tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-            response.setBody(
-                    new ChangesReply(changed, config.topicsVersion(), config.groupsVersion(), number).toBytes());
+            response.setBody(new ChangesReply(
+                            changed,
+                            text(broker.getTopicConfigManager().getDataVersion()),
+                            text(broker.getSubscriptionGroupManager().getDataVersion()),
+                            number)
+                    .toBytes());
         } catch (RuntimeException e) {
             LOG.warn(
                     "agent: cannot compare the broker metadata for replica "

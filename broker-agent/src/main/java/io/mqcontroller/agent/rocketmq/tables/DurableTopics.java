@@ -1,12 +1,11 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
-import io.mqcontroller.agent.store.SyncedCopies;
+import io.mqcontroller.agent.tables.TableFeed;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -16,22 +15,22 @@ import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
 /**
- * Tracks which topics would survive a power cut, and syncs the others. Consumers get no route to a topic without its configuration, so
- * as a hook it syncs a topic before the master appends the topic's first message. For any thread.
+ * Syncs a topic before the master appends the topic's first message, because consumers get no route to a topic without its
+ * configuration. For any thread.
  */
 final class DurableTopics implements PutMessageHook {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private final TopicConfigManager topics;
-    private final SyncedCopies files;
-    /** The table as it was last synced. RocketMQ puts a new object into its table for each change of a topic. */
-    private volatile Map<String, TopicConfig> synced;
+    private final ReplicatedTable table;
+    /** Each topic as it was last synced. RocketMQ puts a new object into its table for each change of a topic. */
+    private final Map<String, TopicConfig> synced;
 
     /** @param topics has just been loaded */
-    DurableTopics(TopicConfigManager topics, SyncedCopies files) {
+    DurableTopics(TopicConfigManager topics, ReplicatedTable table) {
         this.topics = topics;
-        this.files = files;
-        synced = new HashMap<>(topics.getTopicConfigTable());
+        this.table = table;
+        synced = new ConcurrentHashMap<>(topics.getTopicConfigTable());
     }
 
     /** False also for an unknown topic. */
@@ -41,24 +40,18 @@ final class DurableTopics implements PutMessageHook {
         return now != null && now == synced.get(topic);
     }
 
-    /** Returns when all topics are on the disk. */
-    void sync() throws IOException {
-        // RocketMQ rewrites the file under this lock. Only changes of topics and their first messages wait for it.
-        synchronized (topics) {
-            List<String> changed = topics.getTopicConfigTable().keySet().stream()
-                    .filter(topic -> !isDurable(topic))
-                    .toList();
-            if (changed.isEmpty()) {
-                return;
-            }
-            Map<String, TopicConfig> written = new HashMap<>(synced);
-            for (String topic : changed) {
-                written.put(topic, ConfigStorage.write(topics, topic));
-            }
-            written.keySet().retainAll(topics.getTopicConfigTable().keySet());
-            topics.persist();
-            files.sync(Path.of(topics.configFilePath()));
-            synced = written;
+    private void sync(String topic) throws IOException {
+        Optional<TableFeed> feed = table.feed();
+        if (feed.isEmpty()) {
+            return;
+        }
+        TopicConfig written = ConfigStorage.write(topics, topic);
+        feed.get().store(topic);
+        if (written != null) {
+            synced.put(topic, written);
+        }
+        if (synced.size() > 2 * topics.getTopicConfigTable().size()) {
+            synced.keySet().retainAll(topics.getTopicConfigTable().keySet());
         }
     }
 
@@ -72,7 +65,7 @@ final class DurableTopics implements PutMessageHook {
         String topic = TopicGuard.consumedTopic(message.getTopic(), message.getProperties());
         if (!isDurable(topic) && topics.getTopicConfigTable().containsKey(topic)) {
             try {
-                sync();
+                sync(topic);
             } catch (IOException e) {
                 // Some of RocketMQ's services drop a rejected message. The write permit handles a failed disk, and
                 // makes them wait.

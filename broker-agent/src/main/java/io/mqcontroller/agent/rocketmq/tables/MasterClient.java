@@ -1,39 +1,62 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import java.io.IOException;
+import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.CommandCustomHeader;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.EpochEntryCache;
+import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Sends requests to a master for which RocketMQ's slaves have no call, over the same connection. */
+/** Sends a slave's requests for broker metadata to its master, and tells whether that master's commit log is arriving. */
+@NullMarked
 record MasterClient(BrokerController broker, String address) {
-    /** Longer than an answer waits for a change. */
+    /** Marks the requests of an agent that replicates tables by entries. */
+    static final String FOLLOWS_ENTRIES = "followsEntries";
+    /** Longer than a response waits for a change. */
     private static final long TIMEOUT_MS = 5_000;
 
-    RemotingCommand call(int code, CommandCustomHeader header, byte[] body) throws Exception {
-        RemotingCommand request = RemotingCommand.createRequestCommand(code, header);
+    RemotingCommand call(AgentRequest kind, byte[] body) throws IOException, InterruptedException {
+        RemotingCommand request = GroupIdentity.of(broker.getBrokerConfig()).request(kind.code());
+        request.addExtField(FOLLOWS_ENTRIES, "true");
         request.setBody(body);
-        return broker.getBrokerOuterAPI().getRemotingClient().invokeSync(address, request, TIMEOUT_MS);
+        return peer().call(request);
     }
 
-    /** The body of a good answer; null: it has none. */
-    byte[] fetch(int code, CommandCustomHeader header) throws Exception {
-        return bodyOf(call(code, header, null));
+    byte[] fetch(int code, @Nullable CommandCustomHeader header) throws IOException, InterruptedException {
+        return peer().fetch(RemotingCommand.createRequestCommand(code, header));
     }
 
-    long logEnd() throws Exception {
+    long logEnd() throws IOException, InterruptedException {
         return RemotingSerializable.decode(fetch(RequestCode.GET_BROKER_EPOCH_CACHE, null), EpochEntryCache.class)
                 .getMaxOffset();
     }
 
-    byte[] bodyOf(RemotingCommand response) throws MQBrokerException {
-        if (response.getCode() != ResponseCode.SUCCESS) {
-            throw new MQBrokerException(response.getCode(), response.getRemark(), address);
-        }
-        return response.getBody();
+    /** Until then, the log here may hold what the master does not have. */
+    boolean isReplicating() {
+        return transfer().isPresent();
+    }
+
+    /** When the master last sent something of its commit log, or a heartbeat; 0 without a connection. */
+    long replicatedAtWallMs() {
+        return transfer().map(HAClient::getLastReadTimestamp).orElse(0L);
+    }
+
+    private Optional<HAClient> transfer() {
+        return Optional.ofNullable(broker.getMessageStore().getHaService().getHAClient())
+                .filter(client -> client.getCurrentState() == HAConnectionState.TRANSFER
+                        && address.equals(client.getMasterAddress()));
+    }
+
+    private Peer peer() {
+        return new Peer(broker.getBrokerOuterAPI().getRemotingClient(), address, TIMEOUT_MS);
     }
 }

@@ -1,14 +1,11 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.loadbalance.MessageRequestModeManager;
 import org.apache.rocketmq.broker.schedule.DelayOffsetSerializeWrapper;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
-import org.apache.rocketmq.remoting.protocol.body.SetMessageRequestModeRequestBody;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerMetrics;
@@ -68,21 +65,6 @@ final class ProgressTables {
             // Or the timer's next flush would put its own time back.
             timer.syncLastReadTimeMs();
             own.getDataVersion().assignNewOne(theirs.getDataVersion());
-        }
-    }
-
-    ConcurrentHashMap<String, ConcurrentHashMap<String, SetMessageRequestModeRequestBody>> requestModesOf(String master)
-            throws Exception {
-        return broker.getBrokerOuterAPI().getAllMessageRequestMode(master).getMessageRequestModeMap();
-    }
-
-    void takeRequestModes(
-            ConcurrentHashMap<String, ConcurrentHashMap<String, SetMessageRequestModeRequestBody>> theirs) {
-        MessageRequestModeManager modes = broker.getQueryAssignmentProcessor().getMessageRequestModeManager();
-        if (!theirs.isEmpty() || !modes.getMessageRequestModeMap().isEmpty()) {
-            modes.getMessageRequestModeMap().putAll(theirs);
-            modes.getMessageRequestModeMap().keySet().retainAll(theirs.keySet());
-            modes.persist();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -10,8 +11,8 @@ import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
- * Tracks the failures of a slave's requests for broker metadata, and names their cause. A dead master fails them too, and its slave must
- * stay fit. So failures outdate the metadata only if the master goes on replicating its commit log. For any thread.
+ * Judges a slave's copy of one table by the age of its last success, and names the cause of a failure. The slave of a dead master must
+ * stay fit, so the age counts only up to the master's last sign of life on the replication connection. For any thread.
  */
 final class SyncFailures {
     /** A master that stops gracefully closes its ports within this time of each other. */
@@ -22,28 +23,26 @@ final class SyncFailures {
 
     private final String master;
     private Optional<Cause> cause = Optional.empty();
-    private long failingSinceWallMs;
+    private long currentAtWallMs;
     private boolean outdated;
 
     /** @param needsOperator whether a setting or the network is at fault, which also explains other symptoms */
     record Cause(String text, boolean needsOperator) {}
 
-    SyncFailures(String master) {
+    SyncFailures(String master, long nowWallMs) {
+        currentAtWallMs = nowWallMs;
         this.master = master;
     }
 
-    synchronized void onSuccess() {
+    /** @param nextDueWallMs now, or the end of a planned pause */
+    synchronized void onSuccess(long nextDueWallMs) {
+        currentAtWallMs = nextDueWallMs;
         cause = Optional.empty();
         outdated = false;
     }
 
-    /** @param replicatedAtWallMs when the master last sent something of its commit log, or a heartbeat */
-    synchronized void onFailure(Throwable failure, long nowWallMs, long replicatedAtWallMs) {
-        if (cause.isEmpty()) {
-            failingSinceWallMs = nowWallMs;
-        }
+    synchronized void onFailure(Throwable failure) {
         cause = Optional.of(causeOf(failure));
-        outdated |= replicatedAtWallMs - failingSinceWallMs > OUTDATED_AFTER_MS;
     }
 
     /** The cause of the last request's failure; empty: it succeeded. */
@@ -51,12 +50,18 @@ final class SyncFailures {
         return cause;
     }
 
-    synchronized boolean isOutdated() {
+    /** @param replicatedAtWallMs when the master last sent something of its commit log, or a heartbeat */
+    synchronized boolean isOutdated(long replicatedAtWallMs) {
+        outdated |= replicatedAtWallMs - currentAtWallMs > OUTDATED_AFTER_MS;
         return outdated;
     }
 
     private Cause causeOf(Throwable failure) {
-        if (failure instanceof ExecutionException && failure.getCause() != null) {
+        if (failure instanceof Peer.RejectedException rejected) {
+            return causeOf(new MQBrokerException(rejected.code(), rejected.remark()));
+        }
+        if ((failure instanceof ExecutionException || failure instanceof Peer.UnreachableException)
+                && failure.getCause() != null) {
             return causeOf(failure.getCause());
         }
         if (failure instanceof MQBrokerException response && response.getResponseCode() == ResponseCode.NO_PERMISSION) {

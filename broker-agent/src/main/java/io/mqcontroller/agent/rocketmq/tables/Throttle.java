@@ -31,7 +31,12 @@ final class Throttle {
         dueNanos = nanos.getAsLong();
     }
 
-    void run(boolean atOnce, Task task) throws Exception {
+    long dueInMs() {
+        return TimeUnit.NANOSECONDS.toMillis(dueNanos - nanos.getAsLong()) + 1;
+    }
+
+    /** Returns whether the task was run. */
+    boolean run(boolean atOnce, Task task) throws Exception {
         long beganNanos = nanos.getAsLong();
         if (atOnce || beganNanos - dueNanos >= 0) {
             task.run();
@@ -39,6 +44,8 @@ final class Throttle {
             // A single slow run, such as the first in a new JVM, says nothing about the size of the table.
             dueNanos = beganNanos + Math.max(periodNanos, REST * Math.min(runNanos, lastRunNanos));
             lastRunNanos = runNanos;
+            return true;
         }
+        return false;
     }
 }

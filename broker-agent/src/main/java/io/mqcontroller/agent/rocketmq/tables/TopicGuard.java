@@ -10,8 +10,8 @@ import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.store.DispatchRequest;
 
 /**
- * Delays a slave's confirmation of messages until their topics are on its disk. Topics are replicated in the background, seconds after
- * their creation. A slave that is elected in between would hold acknowledged messages to which consumers get no route. For the thread
+ * Delays a slave's confirmation of messages until their topics are on its disk. Topics are replicated apart from
+ * the commit log. A slave that is elected in between would hold acknowledged messages to which consumers get no route. For the thread
  * that replicates the commit log.
  */
 public final class TopicGuard {

@@ -1,6 +1,9 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -11,19 +14,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.GetTopicConfigRequestHeader;
 
 /**
- * Fetches single topics ahead of the table of all topics. A slave needs a topic before it confirms the topic's first message, and before
- * it builds the first entry of a queue. All changes of topics run on one thread here, so an older response never overwrites a newer one.
+ * Brings a slave's topics up to date on demand. A slave needs a topic before it confirms the topic's first message, and before
+ * it builds the first entry of a queue. From a master that serves only whole tables, it fetches the single topics.
  */
 final class TopicRefresh {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -32,37 +33,23 @@ final class TopicRefresh {
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final MasterClient master;
-    private final Consumer<TopicConfig> take;
-    private final Throttle.Task sync;
+    private final TableFollower follower;
     private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-copy-topics"));
+            Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-fetch-topic"));
     private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
 
-    private volatile long currentUntil = -1;
     private volatile long pausedUntilNanos = System.nanoTime();
 
     private volatile long missedAtLogEnd = -1;
 
-    TopicRefresh(MasterClient master, Consumer<TopicConfig> take, Throttle.Task sync) {
-        this.sync = sync;
+    TopicRefresh(MasterClient master, TableFollower follower) {
         this.master = master;
-        this.take = take;
-    }
-
-    /** Records that all topics are at least as new as the messages before this position of the commit log. */
-    void noteCurrent(long position) {
-        currentUntil = position;
-        pausedUntilNanos = System.nanoTime();
-    }
-
-    /** Runs a change of topics after all earlier ones, and waits for it. */
-    void runInOrder(Throttle.Task change) throws Exception {
-        submit(change).get();
+        this.follower = follower;
     }
 
     /** Whether a topic may be missing after a failure, until all topics are known to be current again. */
     boolean hasMissed() {
-        return missedAtLogEnd > currentUntil;
+        return missedAtLogEnd > follower.currentUntil();
     }
 
     /**
@@ -70,15 +57,16 @@ final class TopicRefresh {
      * followed. A failure does not stop the replication of the commit log, but is {@linkplain #hasMissed recorded}.
      */
     boolean refresh(Set<String> topics, long position, long logEnd) {
-        if (position < currentUntil) {
+        if (position < follower.currentUntil()) {
             return true;
         }
-        if (System.nanoTime() - pausedUntilNanos < 0) {
+        if (hasMissed() && System.nanoTime() - pausedUntilNanos < 0) {
             missedAtLogEnd = logEnd;
             return true;
         }
         try {
-            submit(() -> fetch(topics)).get(WAIT_MS, TimeUnit.MILLISECONDS);
+            (follower.copiesWhole() ? submit(() -> fetch(topics)) : follower.refresh())
+                    .get(WAIT_MS, TimeUnit.MILLISECONDS);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -120,18 +108,20 @@ final class TopicRefresh {
     }
 
     private void fetch(Set<String> topics) throws Exception {
+        Map<String, String> fetched = new HashMap<>();
         for (String topic : topics) {
-            fetch(topic);
+            GetTopicConfigRequestHeader header = new GetTopicConfigRequestHeader();
+            header.setTopic(topic);
+            try {
+                TopicConfig config = RemotingSerializable.decode(
+                        master.fetch(RequestCode.GET_TOPIC_CONFIG, header), TopicConfig.class);
+                fetched.put(topic, RemotingSerializable.toJson(config, false));
+            } catch (Peer.RejectedException e) {
+                if (e.code() != ResponseCode.TOPIC_NOT_EXIST) {
+                    throw e;
+                }
+            }
         }
-        sync.run();
-    }
-
-    private void fetch(String topic) throws Exception {
-        GetTopicConfigRequestHeader header = new GetTopicConfigRequestHeader();
-        header.setTopic(topic);
-        RemotingCommand response = master.call(RequestCode.GET_TOPIC_CONFIG, header, null);
-        if (response.getCode() != ResponseCode.TOPIC_NOT_EXIST) {
-            take.accept(RemotingSerializable.decode(master.bodyOf(response), TopicConfig.class));
-        }
+        follower.takeUnstamped(fetched);
     }
 }

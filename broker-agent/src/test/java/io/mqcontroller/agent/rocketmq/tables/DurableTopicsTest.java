@@ -13,16 +13,24 @@ import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.agent.store.SyncedCopies;
+import io.mqcontroller.agent.tables.SlaveRoster;
+import io.mqcontroller.agent.tables.TableFeed;
+import io.mqcontroller.agent.tables.TableReplica;
 import io.mqcontroller.proto.config.StoreFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,10 +40,14 @@ class DurableTopicsTest {
     @TempDir
     Path store;
 
+    private final List<ReplicatedTable> opened = new ArrayList<>();
+
     @Test
     void aTopicSurvivesAPowerCutRightAfterItsFirstMessage() throws Exception {
-        TopicConfigManager topics = UnstartedBroker.in(store).getTopicConfigManager();
-        DurableTopics durable = new DurableTopics(topics, new SyncedCopies(files()));
+        BrokerController broker = UnstartedBroker.in(store);
+        TopicConfigManager topics = broker.getTopicConfigManager();
+        new TopicTable(broker, new SyncedCopies(files())).flush();
+        DurableTopics durable = new DurableTopics(topics, openAsMaster(broker));
         StoreInternals.putTopic(topics, compacted());
         assertFalse(durable.isDurable("t"));
 
@@ -47,6 +59,7 @@ class DurableTopicsTest {
 
         topics.getTopicConfigTable().clear();
         assertTrue(topics.load());
+        openAsMaster(broker);
         assertEquals(compacted(), topics.selectTopicConfig("t"));
         assertFalse(durable.isDurable("t"), "an equal topic may have been created again");
     }
@@ -57,13 +70,13 @@ class DurableTopicsTest {
         BrokerController broker = UnstartedBroker.in(store, "configManagerVersion=v2");
         assertTrue(broker.initializeMetadata());
         TopicConfigManager topics = broker.getTopicConfigManager();
-        DurableTopics durable = new DurableTopics(topics, new SyncedCopies(files()));
+        DurableTopics durable = new DurableTopics(topics, openAsMaster(broker));
         SubscriptionGroupConfig group = new SubscriptionGroupConfig();
         group.setGroupName("g");
         group.setRetryMaxTimes(3);
         try {
             StoreInternals.putTopic(topics, compacted());
-            durable.sync();
+            assertNull(durable.executeBeforePutMessage(StoreReplica.message("first", Map.of())));
             assertTrue(durable.isDurable("t"));
             ConfigStorage.put(broker.getSubscriptionGroupManager(), group);
 
@@ -76,7 +89,24 @@ class DurableTopicsTest {
             assertEquals(group, groups.get("g"));
             assertTrue(ConfigStorage.hidesLightOffsets(broker.getConsumerOffsetManager()));
         } finally {
+            closeTables();
             UnstartedBroker.stop(broker);
+        }
+    }
+
+    private ReplicatedTable openAsMaster(BrokerController broker) throws IOException {
+        ReplicatedTable table = new ReplicatedTable(
+                new TableReplica(new TopicTable(broker, new SyncedCopies(files())), store.resolve("config")),
+                new TableFeed.Context(new SlaveRoster(Set::of, () -> 0), () -> 1, warning -> {}));
+        table.setMaster(true);
+        opened.add(table);
+        return table;
+    }
+
+    @AfterEach
+    void closeTables() throws Exception {
+        for (ReplicatedTable table : opened) {
+            table.close();
         }
     }
 

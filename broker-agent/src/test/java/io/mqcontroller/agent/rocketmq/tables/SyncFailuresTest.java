@@ -17,14 +17,12 @@ class SyncFailuresTest {
     private static final String MASTER = "10.0.0.1:10911";
     private final Exception unreachable = new RemotingConnectException(MASTER);
 
-    private final SyncFailures failures = new SyncFailures(MASTER);
+    private final SyncFailures failures = new SyncFailures(MASTER, 1_000);
 
     @Test
     void rejectedCredentialsNameTheirKey() {
         failures.onFailure(
-                new ExecutionException(new MQBrokerException(ResponseCode.NO_PERMISSION, "check signature failed")),
-                0,
-                0);
+                new ExecutionException(new MQBrokerException(ResponseCode.NO_PERMISSION, "check signature failed")));
         assertEquals(
                 Optional.of(new SyncFailures.Cause(
                         "the master 10.0.0.1:10911 rejects its credentials; check innerClientAuthenticationCredentials"
@@ -35,26 +33,30 @@ class SyncFailuresTest {
 
     @Test
     void anUnreachableMasterIsNamedByItsAddress() {
-        failures.onFailure(unreachable, 0, 0);
+        failures.onFailure(unreachable);
         assertTrue(failures.cause().orElseThrow().text().startsWith("it cannot reach the master at " + MASTER));
     }
 
     @Test
     void aDeadMasterDoesNotOutdateTheMetadata() {
-        failures.onFailure(unreachable, 1_000, 900);
-        failures.onFailure(unreachable, 100_000, 900);
-        assertFalse(failures.isOutdated());
+        failures.onFailure(unreachable);
+        assertFalse(failures.isOutdated(900));
+    }
+
+    @Test
+    void aCopyThatNeitherEndsNorFailsOutdatesTheMetadata() {
+        assertFalse(failures.isOutdated(5_000));
+        assertTrue(failures.isOutdated(19_000));
     }
 
     @Test
     void aMasterThatGoesOnReplicatingOutdatesTheMetadataAlsoAfterItsDeath() {
-        failures.onFailure(unreachable, 1_000, 900);
-        failures.onFailure(unreachable, 20_000, 19_000);
-        failures.onFailure(unreachable, 30_000, 0);
-        assertTrue(failures.isOutdated());
+        failures.onFailure(unreachable);
+        assertTrue(failures.isOutdated(19_000));
+        assertTrue(failures.isOutdated(0));
 
-        failures.onSuccess();
-        assertFalse(failures.isOutdated());
+        failures.onSuccess(30_000);
+        assertFalse(failures.isOutdated(30_000));
         assertEquals(Optional.empty(), failures.cause());
     }
 }

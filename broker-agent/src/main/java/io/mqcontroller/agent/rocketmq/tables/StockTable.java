@@ -1,0 +1,25 @@
+package io.mqcontroller.agent.rocketmq.tables;
+
+import io.mqcontroller.agent.tables.Table;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.jspecify.annotations.NullMarked;
+
+/** Adapts a table that RocketMQ itself serves as a whole, so it can also be copied from an older agent or an unmodified broker. */
+@NullMarked
+interface StockTable<V> extends Table<V> {
+    /** Empty: the master has no such table, and the one here stays. */
+    Optional<Map<String, V>> fetch(MasterClient master) throws Exception;
+
+    default Optional<Map<String, String>> fetchEncoded(MasterClient master) throws Exception {
+        return fetch(master).map(all -> all.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> encode(entry.getValue()))));
+    }
+
+    @Override
+    default String encode(V value) {
+        return RemotingSerializable.toJson(value, false);
+    }
+}

@@ -173,6 +173,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     private boolean waitsForTables(AutoSwitchHAConnection slave) {
+        tables.onConnected(slave.getSlaveId(), slave);
         return !slave.isAsyncLearner()
                 && !replication.getSyncStateSet().contains(slave.getSlaveId())
                 && !tables.admit(slave.getSlaveId());

@@ -12,10 +12,8 @@ import org.jspecify.annotations.NullMarked;
 /** Tracks which slaves confirm changes of which tables. Older agents and unmodified brokers confirm none. For any thread. */
 @NullMarked
 public final class SlaveRoster {
-    /** After this silence, a slave outside the SyncStateSet may have been started without the agent. */
-    private static final long OUTSIDER_SILENCE_MS = 5_000;
-    /** The same for a member, which has reported itself unfit long before. */
-    private static final long MEMBER_SILENCE_MS = 60_000;
+    /** An agent requests its tables at least this soon after it has connected for the commit log. */
+    private static final long REQUESTS_WITHIN_MS = 3_000;
     /** Covers the time between a slave's admission and its appearance in the commit rule. */
     private static final long ADMISSION_MS = 1_000;
 
@@ -23,6 +21,10 @@ public final class SlaveRoster {
     private final LongSupplier nowMs;
     private final Map<Long, LastRequest> requests = new ConcurrentHashMap<>();
     private final Map<Long, Long> admittedMs = new ConcurrentHashMap<>();
+
+    private final Map<Long, Link> links = new ConcurrentHashMap<>();
+
+    private record Link(Object connection, long sinceMs) {}
 
     private record LastRequest(List<String> tables, long atMs) {}
 
@@ -36,6 +38,21 @@ public final class SlaveRoster {
         requests.put(slave, new LastRequest(tables, nowMs.getAsLong()));
     }
 
+    /**
+     * Notices a slave that was restarted without the agent: it has a new replication connection, and requests nothing. Silence alone proves
+     * nothing, because a replaced master hears no slave either.
+     */
+    public void onConnected(long slave, Object connection) {
+        long now = nowMs.getAsLong();
+        Link link = links.merge(
+                slave,
+                new Link(connection, now),
+                (known, fresh) -> known.connection().equals(connection) ? known : fresh);
+        if (now - link.sinceMs() > REQUESTS_WITHIN_MS) {
+            requests.computeIfPresent(slave, (same, last) -> last.atMs() < link.sinceMs() ? null : last);
+        }
+    }
+
     public void onOlderAgent(long slave) {
         requests.remove(slave);
     }
@@ -47,12 +64,7 @@ public final class SlaveRoster {
 
     boolean follows(long slave, String table) {
         LastRequest last = requests.get(slave);
-        if (last != null
-                && nowMs.getAsLong() - last.atMs()
-                        > (members.get().contains(slave) ? MEMBER_SILENCE_MS : OUTSIDER_SILENCE_MS)) {
-            requests.remove(slave, last);
-            return false;
-        }
+
         return last != null && last.tables().contains(table);
     }
 

@@ -1,5 +1,7 @@
 /**
- * The messages between a slave's agent and its master's about the tables beside the log, and what a master remembers
- * for them. Any thread; no I/O. Imports {@code java.*}, protobuf and the generated messages.
+ * Tracks, stores and encodes the changes of broker metadata, without RocketMQ's classes. To replicate another table, implement
+ * {@link io.mqcontroller.agent.tables.Table} and pass it to {@code BrokerTables.replicate}.
+ *
+ * <p>Threads: those of the caller.
  */
 package io.mqcontroller.agent.tables;

@@ -217,6 +217,11 @@ public final class BrokerTables {
         return server.has(brokerId) && feeds().allMatch(feed -> feed.hasHandOver(brokerId));
     }
 
+    /** See {@link SlaveRoster#onConnected}. */
+    public void onConnected(long brokerId, Object connection) {
+        slaves.onConnected(brokerId, connection);
+    }
+
     /** Whether a slave outside the SyncStateSet has every confirmed change, and so may join. Later changes wait for it. */
     public boolean admit(long brokerId) {
         if (!feeds().allMatch(feed -> feed.keepsUp(brokerId))) {

@@ -1,8 +1,6 @@
 /**
- * Copies the tables that a broker keeps beside its log from master to slave: topics, subscription groups, consumer
- * offsets, progress of delayed messages, users and permissions.
- * {@link io.mqcontroller.agent.rocketmq.tables.BrokerTables} is the way in.
+ * Replicates broker metadata from a master to its slaves. {@code BrokerTables} is the entry point.
  *
- * <p>Threads: a slave copies on one of its own for each master that it follows; a master answers on one of its own.
+ * <p>Threads: each table, and the consumer offsets, have one on the master and one on a slave. Another rewrites RocketMQ's files.
  */
 package io.mqcontroller.agent.rocketmq.tables;

@@ -295,7 +295,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         if (problem.isEmpty()) {
             roles.noteReadable(end);
         }
-        return problem;
+        return roles.leading() == null ? problem : problem.or(queues::problem);
     }
 
     @Override

@@ -21,6 +21,8 @@ public enum BrokerState {
     /** A truncation saves the tail in {@link #TRUNCATED_MESSAGES}. */
     COMMIT_LOG(REPLICATED, "commitlog", ""),
     EPOCHS(REPLICATED, "epochFileCheckpoint", ""),
+    /** A truncation moves their positions back. */
+    DELETIONS(REPLICATED, "deletions", ""),
     /** These outlive the commit log from which they were built. */
     COMPACTION_LOGS(REPLICATED, "compaction", "CompactionPositionMgr"),
     TOPICS(REPLICATED, "config/topics.json config/topics", "TopicConfigManager"),
@@ -80,6 +82,8 @@ public enum BrokerState {
     TRUNCATED_MESSAGES(LOCAL, "cut-off", ""),
     ACK_WATERMARK(LOCAL, "ackWatermark", ""),
     LOG_COMPARISON(LOCAL, "logChecksums logComparison", ""),
+    /** A truncation writes it again. */
+    QUEUE_CHECKPOINT(LOCAL, "queueCheckpoint", ""),
     QUEUE_REBUILD(LOCAL, "queueRebuild", ""),
     /** {@code mqadmin} changes these on one broker at a time. */
     RUNTIME_SETTINGS(LOCAL, "config/broker.properties", "ColdDataCgCtrService"),

@@ -97,6 +97,10 @@ public final class CompatibilityTable {
                 "Ljava/util/concurrent/ConcurrentMap;",
                 Trait.QUEUE_ENDS_IN_CONCURRENT_MAP),
         QUEUE_STORE(STORE, "consumeQueueStore", type("store/queue/ConsumeQueueStoreInterface")),
+        QUEUE_COUNTERS(
+                "store/queue/AbstractConsumeQueueStore",
+                "queueOffsetOperator",
+                type("store/queue/QueueOffsetOperator")),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),
@@ -230,6 +234,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
                     overrides(ROCKETMQ + "store/queue/ConsumeQueueStore", "destroy load recoverOffsetTable"),
+                    overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.CommandCustomHeader;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -62,12 +63,16 @@ final class AdminQueues implements RebuildPlan.Source {
 
     /** Reads the states of all queues that this slave has, or that its topics name. */
     QueueProtocol.States states(BooleanSupplier cancelled) throws Exception {
+        return states(this::knownQueues, cancelled);
+    }
+
+    QueueProtocol.States states(Supplier<Set<QueueId>> wanted, BooleanSupplier cancelled) throws Exception {
         if (!host.hasAllTopics()) {
             throw new IOException("the master's topics have not been replicated yet");
         }
         // In this order: a queue that appears later has only messages behind this position.
         long asOf = store.getReputFromOffset();
-        Set<QueueId> ids = knownQueues();
+        Set<QueueId> ids = wanted.get();
         Thread.sleep(SETTLE_MS);
         long confirmed = Math.max(asOf, store.getConfirmOffset());
         if (confirmed - statusOfMaster().undispatchedBytes() < asOf) {
@@ -97,7 +102,8 @@ final class AdminQueues implements RebuildPlan.Source {
             states.put(id, state);
         }
         QueueChanges.Page page = new QueueChanges.Page(QueueChanges.Cursor.NONE, true, states);
-        return new QueueProtocol.States(statusOfMaster().logBegin(), asOf, until, SlaveComparisons.NO_MARK, page);
+        return new QueueProtocol.States(
+                statusOfMaster().logBegin(), asOf, until, SlaveComparisons.NO_MARK, page, Optional.empty());
     }
 
     @Override

@@ -66,7 +66,7 @@ final class KnownStates {
         return difference.map(text -> id + " " + text);
     }
 
-    private QueueState stateOf(QueueId id) {
+    QueueState stateOf(QueueId id) {
         return states.getOrDefault(id, QueueState.ABSENT);
     }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * Decides whether a slave's queue equals its master's, while both keep growing. The slave must have dispatched every message that the
@@ -41,6 +42,15 @@ record QueueComparison(long asOf, long commonBegin) {
             return Optional.of("has messages before offset " + master.first() + ", where it begins on the master");
         }
         return Optional.empty();
+    }
+
+    /** Samples the positions of the slave's unexpired messages that lie before the master's first one, or after its last one. */
+    LongStream surplus(QueueState master, Own own) {
+        return LongStream.of(master.first() - 1, master.end(), own.end() - 1)
+                .filter(offset -> offset >= 0)
+                .map(own.positionAt())
+                .filter(position -> position >= Math.max(0, commonBegin) && position < asOf)
+                .filter(position -> position < master.firstPosition() || position > master.lastPosition());
     }
 
     private boolean isNewer(Own own, long offset, QueueState master) {

@@ -2,12 +2,15 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -26,6 +29,8 @@ final class QueueFollower {
 
     private static final long POLL_NANOS = 1_000_000;
     private static final long NO_TARGET = -1;
+    /** A scan of this much of the commit log is cheaper than reading a batch's states again with admin requests. */
+    private static final long MAX_SCANNED_BYTES = 4 << 20;
 
     private final DefaultMessageStore store;
     private final MasterQueues master;
@@ -34,6 +39,8 @@ final class QueueFollower {
     private final QueueRepair repair;
     private final QueueScanner scanner;
     private final KnownStates known;
+    private final MasterDeletions deletions;
+    private final RemovalGuard guard;
 
     private final FollowerLoop loop;
     private final AtomicLong requested = new AtomicLong(1);
@@ -56,9 +63,11 @@ final class QueueFollower {
         this.master = master;
         this.maintenance = maintenance;
         admin = new AdminQueues(store, queues, master.host(), master.address());
-        repair = new QueueRepair(store, queues, maintenance, master.host());
+        deletions = new MasterDeletions(queues);
+        repair = new QueueRepair(store, queues, maintenance, master.host(), deletions);
         scanner = new QueueScanner(store::getConsumeQueueTable);
         known = new KnownStates(queues::view);
+        guard = new RemovalGuard(store, queues, master.host(), known, deletions);
         loop = new FollowerLoop(
                 "mqagent-compare-queues", "the comparison of queues with " + master.address(), RETRY_MS);
     }
@@ -120,6 +129,7 @@ final class QueueFollower {
         Optional<AdminQueues.Status> status = problem.isEmpty() ? Optional.empty() : admin.status();
         if (status.isEmpty()) {
             maintenance.finishRebuild(loop::isEnded);
+            maintenance.adopt(List.of(), Long.MAX_VALUE, loop::isEnded);
             problem = "";
             completed = request;
             return UNSERVED_PERIOD_MS;
@@ -135,12 +145,22 @@ final class QueueFollower {
     }
 
     private Optional<QueueProtocol.States> requestStates(boolean fresh) throws Exception {
-        return master.states(new QueueProtocol.StatesRequest(master.slaveId(), known.cursor(), comparedMark, fresh));
+        return master.states(new QueueProtocol.StatesRequest(
+                master.slaveId(),
+                known.cursor(),
+                comparedMark,
+                fresh,
+                Optional.of(new QueueProtocol.DeletionsRequest(deletions.cursor(), guard.lackingOnMaster()))));
     }
 
     private void take(Pending response) {
-        known.onMasterChanges(response.states().page());
-        pending = response.states().page().complete() ? response : null;
+        learn(response.states());
+        pending = response.states().isComplete() ? response : null;
+    }
+
+    private void learn(QueueProtocol.States states) {
+        known.onMasterChanges(states.page());
+        deletions.onResponse(states.deletions());
     }
 
     private long comparePending() throws Exception {
@@ -160,19 +180,30 @@ final class QueueFollower {
         if (loop.isEnded()) {
             return 0;
         }
+        maintenance.adopt(deletions.takeFollowed(now.states().asOf()), deletions.completeFrom(), loop::isEnded);
         if (unrepaired.isPresent()) {
             LOG.warn("agent: {}", unrepaired.get());
             problem = unrepaired.get();
             comparedMark = SlaveComparisons.NO_MARK;
-            repairRetryMs = Math.min(MAX_RETRY_MS, 2 * repairRetryMs);
-            return repairRetryMs;
+            return backOff();
         }
         boolean urgent = awaited || requested.get() > now.request();
         comparedMark = now.states().mark();
+        Optional<String> doubt = guard.doubt();
+        if (doubt.isPresent()) {
+            // It has all that the master has, so it may confirm writes.
+            problem = doubt.get();
+            return now.source() instanceof AdminQueues ? backOff() : PERIOD_MS;
+        }
         repairRetryMs = RETRY_MS;
         problem = "";
         completed = now.request();
         return urgent ? 0 : PERIOD_MS;
+    }
+
+    private long backOff() {
+        repairRetryMs = Math.min(MAX_RETRY_MS, 2 * repairRetryMs);
+        return repairRetryMs;
     }
 
     private boolean awaitDispatch(long position) throws IOException {
@@ -187,26 +218,67 @@ final class QueueFollower {
     }
 
     /** Returns what still differs afterwards, and why. */
-    private Optional<String> compareAndRepair(Pending with) throws Exception {
+    private Optional<String> compareAndRepair(Pending first) throws Exception {
+        Set<QueueId> different = known.different(comparison(first)).keySet();
+        List<Map<QueueId, QueueState>> batches = repair.batches(guard.replaceable(different, comparison(first)));
+        guard.onCompared(different);
         Optional<String> unrepaired = Optional.empty();
-        boolean first = true;
-        for (Map<QueueId, QueueState> batch : repair.batches(known.different(comparison(with)))) {
-            Optional<String> cause = firstDifference(batch, with);
-            if (cause.isPresent() && !loop.isEnded()) {
-                problem = cause.get() + "; it is being rebuilt";
-                LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
-                if (!first) {
-                    // The master would take a silent slave for one that does not compare queues.
-                    requestStates(false);
-                }
-                first = false;
-                String obstacle = repair.rebuild(batch, with.source(), comparison(with), loop::isEnded)
-                        .orElse("the rebuild did not fix it");
-                Optional<String> left = firstDifference(batch, with).map(difference -> difference + "; " + obstacle);
-                unrepaired = unrepaired.or(() -> left);
-            }
+        for (int i = 0; i < batches.size() && !loop.isEnded(); i++) {
+            Set<QueueId> batch = batches.get(i).keySet();
+            Optional<String> left = rebuild(batch, i == 0 ? first : refreshed(first, batch));
+            unrepaired = unrepaired.or(() -> left);
+        }
+        if (completed == 0 && !batches.isEmpty()) {
+            // The commit log cannot restore the ends that a new slave has just taken over.
+            maintenance.checkpoints().update();
         }
         return unrepaired;
+    }
+
+    /** A rebuild scans the commit log from the position of its states on, so with old states each batch would take longer than the last. */
+    private Pending refreshed(Pending old, Set<QueueId> batch) throws Exception {
+        boolean byAdmin = old.source() instanceof AdminQueues;
+        if (byAdmin && store.getReputFromOffset() - old.states().asOf() < MAX_SCANNED_BYTES) {
+            return old;
+        }
+        QueueProtocol.States states;
+        do {
+            states = byAdmin ? admin.states(() -> batch, loop::isEnded) : requestSameHistory();
+            learn(states);
+        } while (!states.isComplete());
+        while (!awaitDispatch(states.until())) {
+            if (byAdmin || loop.isEnded()) {
+                throw new IOException("its commit log lags behind the master's queues");
+            }
+            // The master would take a silent slave for one that does not compare queues.
+            requestSameHistory();
+        }
+        return new Pending(states, old.source(), old.request());
+    }
+
+    private QueueProtocol.States requestSameHistory() throws Exception {
+        return requestStates(false)
+                .filter(states ->
+                        states.page().cursor().history() == known.cursor().history())
+                .orElseThrow(() -> new IOException("the master has begun a new list of its queues"));
+    }
+
+    private Optional<String> rebuild(Set<QueueId> ids, Pending with) throws IOException {
+        QueueComparison comparison = comparison(with);
+        Map<QueueId, QueueState> batch = guard.replaceable(
+                ids.stream()
+                        .filter(id -> known.difference(id, comparison).isPresent())
+                        .collect(Collectors.toSet()),
+                comparison);
+        Optional<String> cause = firstDifference(batch, with);
+        if (cause.isEmpty()) {
+            return cause;
+        }
+        problem = cause.get() + "; it is being rebuilt";
+        LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
+        String obstacle =
+                repair.rebuild(batch, with.source(), comparison, loop::isEnded).orElse("the rebuild did not fix it");
+        return firstDifference(batch, with).map(difference -> difference + "; " + obstacle);
     }
 
     private Optional<String> firstDifference(Map<QueueId, QueueState> batch, Pending with) throws IOException {

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.store.Deletion;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -9,6 +10,10 @@ import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 public record QueueId(String topic, int number) {
     static QueueId of(ConsumeQueueInterface queue) {
         return new QueueId(queue.getTopic(), queue.getQueueId());
+    }
+
+    Deletion.Subject subject() {
+        return new Deletion.Subject(Deletion.Kind.QUEUE, topic, number);
     }
 
     static QueueId read(DataInput in) throws IOException {

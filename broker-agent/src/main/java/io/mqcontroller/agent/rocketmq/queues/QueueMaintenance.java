@@ -1,11 +1,17 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import io.mqcontroller.agent.store.Deletion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -15,10 +21,14 @@ import org.apache.rocketmq.store.ha.HAConnectionState;
  * The lock covers local disk work only, never a request, and neither the dispatcher nor the replication of messages takes it.
  */
 final class QueueMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
     private final DefaultMessageStore store;
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
     private final QueueRebuild rebuild;
+    private final QueueCheckpointWriter checkpoints;
+    private boolean recovered;
     private boolean opened;
     private boolean closed;
 
@@ -31,6 +41,50 @@ final class QueueMaintenance {
         this.queues = queues;
         this.dispatcher = dispatcher;
         rebuild = new QueueRebuild(store, queues, dispatcher);
+        checkpoints = new QueueCheckpointWriter(store, queues, dispatcher);
+    }
+
+    QueueCheckpointWriter checkpoints() {
+        return checkpoints;
+    }
+
+    /** Rebuilds the damaged queues of a starting store. After a failure, the next promotion or comparison tries again. */
+    synchronized void start() {
+        dispatcher.onTruncation(store.getMaxPhyOffset());
+        queues.deletions().limitTo(store.getMaxPhyOffset());
+        try {
+            finishRebuild(() -> false);
+        } catch (IOException e) {
+            LOG.warn("agent: the consume queues could not be checked", e);
+        }
+    }
+
+    private void recover() throws IOException {
+        openAll();
+        Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
+        dispatcher.whilePaused(() -> damaged.putAll(new QueueRecovery(store, queues).findDamaged(checkpoints.file())));
+        if (!damaged.isEmpty()) {
+            LOG.warn(
+                    "agent: {} is missing or corrupt; restoring {} queues from the commit log",
+                    damaged.keySet().iterator().next(),
+                    damaged.size());
+            try {
+                rebuild(draft -> RebuildPlan.writeFromLog(store, draft, damaged), List.of(), () -> false);
+            } catch (Exception e) {
+                throw new IOException("its damaged queues cannot be rebuilt: " + e.getMessage(), e);
+            }
+        }
+        recovered = true;
+        checkpoints.start();
+    }
+
+    /** Stores a master's records, unless a truncation or a promotion has come first. */
+    synchronized void adopt(List<Deletion> records, long completeFrom, BooleanSupplier cancelled) throws IOException {
+        if (!closed && !cancelled.getAsBoolean()) {
+            queues.deletions().putAll(records);
+            queues.deletions().setCompleteFrom(completeFrom);
+            queues.deletions().sync();
+        }
     }
 
     /** Makes all stored queues appear in the store's table, once. */
@@ -66,12 +120,15 @@ final class QueueMaintenance {
         return true;
     }
 
-    void rebuild(PlanWriter plan, BooleanSupplier cancelled) throws Exception {
+    /** @param records the deletions that apply to the rebuilt queues */
+    void rebuild(PlanWriter plan, List<Deletion> records, BooleanSupplier cancelled) throws Exception {
         Path draft = rebuild.newDraft();
         try {
             plan.write(draft);
             synchronized (this) {
                 if (!closed && !cancelled.getAsBoolean()) {
+                    queues.deletions().putAll(records);
+                    queues.deletions().sync();
                     rebuild.run(draft);
                 }
             }
@@ -84,6 +141,9 @@ final class QueueMaintenance {
     synchronized void finishRebuild(BooleanSupplier cancelled) throws IOException {
         if (!closed && !cancelled.getAsBoolean()) {
             rebuild.finish();
+            if (!recovered && new QueueStorage(store).isSupported()) {
+                recover();
+            }
         }
     }
 
@@ -91,31 +151,45 @@ final class QueueMaintenance {
         try {
             // A plan points into the log as it is now.
             finishRebuild(() -> false);
-            QueueStorage storage = new QueueStorage(store);
-            boolean dispatched = end < store.getReputFromOffset();
-            if (dispatched && storage.isRocksDb()) {
-                // An entry that is still on its way would be written after the truncation.
-                dispatcher.whilePaused(queues::finishAppended);
-            }
-            boolean shortensQueues = dispatched || (storage.isRocksDb() && end < storage.writtenUntil());
-            try {
-                truncation.run();
-            } finally {
-                dispatcher.onTruncation(end);
-            }
-            if (shortensQueues) {
-                openAll();
-                dispatcher.whilePaused(() -> queues.deleteEmptied(end));
+            // A promotion often truncates half a message, and must not wait for a checkpoint.
+            if (checkpoints.mayReachBeyond(end)) {
+                checkpoints.updateAfter(() -> shorten(end, truncation));
+            } else {
+                shorten(end, truncation);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("its queues cannot be truncated with its commit log: " + e.getMessage(), e);
         }
     }
 
-    synchronized void close() {
+    private void shorten(long end, Runnable truncation) throws IOException {
+        QueueStorage storage = new QueueStorage(store);
+        boolean dispatched = end < store.getReputFromOffset();
+        if (dispatched && storage.isRocksDb()) {
+            // An entry that is still on its way would be written after the truncation.
+            dispatcher.whilePaused(queues::finishAppended);
+        }
+        boolean shortensQueues = dispatched || (storage.isRocksDb() && end < storage.writtenUntil());
+        try {
+            truncation.run();
+        } finally {
+            dispatcher.onTruncation(end);
+            queues.deletions().limitTo(store.getMaxPhyOffset());
+        }
+        if (shortensQueues) {
+            openAll();
+            dispatcher.whilePaused(() -> queues.deleteEmptied(end));
+        }
+    }
+
+    void close() {
+        rebuild.close();
+        closeWhenIdle();
+    }
+
+    private synchronized void closeWhenIdle() {
         closed = true;
-        // The next start dispatches from the stored offset on, which a master without slaves never updates: deleted
-        // queues would return.
+        // The next start dispatches from the stored offset on, which a master without slaves never updates.
         if (store.getReputFromOffset() > 0) {
             store.setConfirmOffset(Math.max(store.getConfirmOffset(), store.getReputFromOffset()));
         }

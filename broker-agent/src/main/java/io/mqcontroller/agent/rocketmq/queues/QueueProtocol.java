@@ -1,19 +1,26 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.store.Deletion;
+import io.mqcontroller.agent.store.Deletions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Encodes the requests about queues and their responses. A later release may append fields; a reader ignores them. */
 final class QueueProtocol {
+    /** Precedes the fields about deletions, which older releases do not send. */
+    private static final int WITH_DELETIONS = 1;
+
     private QueueProtocol() {}
 
     /**
@@ -21,14 +28,21 @@ final class QueueProtocol {
      *
      * @param comparedMark the {@linkplain SlaveComparisons mark} of the last states that the slave's queues equalled
      * @param fresh whether the master must check its queues now, however many they are
+     * @param deletions empty from an older agent
      */
-    record StatesRequest(long brokerId, QueueChanges.Cursor known, long comparedMark, boolean fresh) {
+    record StatesRequest(
+            long brokerId,
+            QueueChanges.Cursor known,
+            long comparedMark,
+            boolean fresh,
+            Optional<DeletionsRequest> deletions) {
         static StatesRequest read(DataInput in) throws IOException {
             return new StatesRequest(
                     in.readLong(),
                     new QueueChanges.Cursor(in.readLong(), in.readLong()),
                     in.readLong(),
-                    in.readBoolean());
+                    in.readBoolean(),
+                    hasDeletions(in) ? Optional.of(DeletionsRequest.read(in)) : Optional.empty());
         }
 
         void write(DataOutput out) throws IOException {
@@ -37,6 +51,34 @@ final class QueueProtocol {
             out.writeLong(known.number());
             out.writeLong(comparedMark);
             out.writeBoolean(fresh);
+            if (deletions.isPresent()) {
+                out.writeByte(WITH_DELETIONS);
+                deletions.get().write(out);
+            }
+        }
+    }
+
+    /**
+     * Requests the records of deletions that follow a cursor, which belongs to the same history as the cursor of the states.
+     *
+     * @param lacking for each queue that the master lacks without a record, the position of a message that the slave has in it
+     */
+    record DeletionsRequest(long cursor, Map<QueueId, Long> lacking) {
+        static DeletionsRequest read(DataInput in) throws IOException {
+            DeletionsRequest request = new DeletionsRequest(in.readLong(), new HashMap<>());
+            for (int left = in.readInt(); left > 0; left--) {
+                request.lacking.put(QueueId.read(in), in.readLong());
+            }
+            return request;
+        }
+
+        void write(DataOutput out) throws IOException {
+            out.writeLong(cursor);
+            out.writeInt(lacking.size());
+            for (Map.Entry<QueueId, Long> queue : lacking.entrySet()) {
+                queue.getKey().write(out);
+                out.writeLong(queue.getValue());
+            }
         }
     }
 
@@ -45,20 +87,33 @@ final class QueueProtocol {
      *
      * @param asOf the states cover all messages before this position
      * @param until the states name no message behind this position, which the master has confirmed
+     * @param deletions empty if the master records none
      */
-    record States(long logBegin, long asOf, long until, long mark, QueueChanges.Page page) {
+    record States(
+            long logBegin,
+            long asOf,
+            long until,
+            long mark,
+            QueueChanges.Page page,
+            Optional<Deletions.Page> deletions) {
+        boolean isComplete() {
+            return page.complete() && deletions.map(Deletions.Page::last).orElse(true);
+        }
+
         static States read(DataInput in) throws IOException {
             long logBegin = in.readLong();
             long asOf = in.readLong();
             long until = in.readLong();
             long mark = in.readLong();
             QueueChanges.Cursor cursor = new QueueChanges.Cursor(in.readLong(), in.readLong());
-            boolean complete = in.readBoolean();
-            Map<QueueId, QueueState> states = new HashMap<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                states.put(QueueId.read(in), QueueState.read(in));
-            }
-            return new States(logBegin, asOf, until, mark, new QueueChanges.Page(cursor, complete, states));
+            QueueChanges.Page page = new QueueChanges.Page(cursor, in.readBoolean(), readStates(in));
+            return new States(
+                    logBegin,
+                    asOf,
+                    until,
+                    mark,
+                    page,
+                    hasDeletions(in) ? Optional.of(readDeletions(in)) : Optional.empty());
         }
 
         void write(DataOutput out) throws IOException {
@@ -69,11 +124,53 @@ final class QueueProtocol {
             out.writeLong(page.cursor().history());
             out.writeLong(page.cursor().number());
             out.writeBoolean(page.complete());
-            out.writeInt(page.states().size());
-            for (Map.Entry<QueueId, QueueState> state : page.states().entrySet()) {
-                state.getKey().write(out);
-                state.getValue().write(out);
+            writeStates(out, page.states());
+            if (deletions.isPresent()) {
+                out.writeByte(WITH_DELETIONS);
+                writeDeletions(out, deletions.get());
             }
+        }
+    }
+
+    static Map<QueueId, QueueState> readStates(DataInput in) throws IOException {
+        Map<QueueId, QueueState> states = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            states.put(QueueId.read(in), QueueState.read(in));
+        }
+        return states;
+    }
+
+    static void writeStates(DataOutput out, Map<QueueId, QueueState> states) throws IOException {
+        out.writeInt(states.size());
+        for (Map.Entry<QueueId, QueueState> state : states.entrySet()) {
+            state.getKey().write(out);
+            state.getValue().write(out);
+        }
+    }
+
+    private static boolean hasDeletions(DataInput in) throws IOException {
+        try {
+            return in.readByte() == WITH_DELETIONS;
+        } catch (EOFException olderRelease) {
+            return false;
+        }
+    }
+
+    private static Deletions.Page readDeletions(DataInput in) throws IOException {
+        Deletions.Page page = new Deletions.Page(in.readLong(), in.readBoolean(), in.readLong(), new ArrayList<>());
+        for (int left = in.readInt(); left > 0; left--) {
+            page.records().add(Deletion.read(in));
+        }
+        return page;
+    }
+
+    private static void writeDeletions(DataOutput out, Deletions.Page page) throws IOException {
+        out.writeLong(page.cursor());
+        out.writeBoolean(page.last());
+        out.writeLong(page.completeFrom());
+        out.writeInt(page.records().size());
+        for (Deletion deletion : page.records()) {
+            deletion.write(out);
         }
     }
 

@@ -1,18 +1,18 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.store.FileSync;
 import java.io.BufferedInputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 
@@ -27,6 +27,7 @@ final class QueueRebuild {
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
     private final Path plan;
+    private volatile boolean closing;
 
     QueueRebuild(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher) {
         this.store = store;
@@ -54,9 +55,15 @@ final class QueueRebuild {
         Path plan = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), PLAN);
         if (!ids.isEmpty() && !Files.exists(plan)) {
             Path draft = plan.resolveSibling(PLAN + ".draft");
-            RebuildPlan.writeFromLog(store, draft, ids);
+            RebuildPlan.writeFromLog(
+                    store, draft, ids.stream().collect(Collectors.toMap(id -> id, id -> new RebuildPlan.Replay(0, 0))));
             Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
         }
+    }
+
+    /** Interrupts a rebuild. For any thread. */
+    void close() {
+        closing = true;
     }
 
     void run(Path draft) throws IOException {
@@ -84,13 +91,16 @@ final class QueueRebuild {
     private void rebuild(DataInput in) throws IOException {
         long asOf = in.readLong();
         Map<QueueId, Long> newerFrom = new HashMap<>();
+        Set<QueueId> empty = new HashSet<>();
         for (int left = in.readInt(); left > 0; left--) {
             QueueId id = QueueId.read(in);
             QueueState state = QueueState.read(in);
-            replace(id, state, in);
+            if (!replace(id, state, in)) {
+                empty.add(id);
+            }
             newerFrom.put(id, Math.max(asOf, state.lastPosition() + 1));
         }
-        appendNewer(asOf, newerFrom);
+        new LogMessages(store).forEachDispatched(asOf, message -> append(message, newerFrom, empty));
         queues.finishAppended();
         queues.sync(newerFrom.keySet());
         if (!queues.areWritable()) {
@@ -98,15 +108,16 @@ final class QueueRebuild {
         }
     }
 
-    private void replace(QueueId id, QueueState state, DataInput in) throws IOException {
+    /** Returns whether the plan has entries for this queue. */
+    private boolean replace(QueueId id, QueueState state, DataInput in) throws IOException {
         queues.delete(id);
         boolean empty = true;
         while (in.readBoolean()) {
             requireRunning();
             QueueEntry entry = QueueEntry.read(in);
             long storedAtWallMs = in.readLong();
-            if (empty && entry.offset() > 0 && queues.mayBeginBefore(entry.position())) {
-                queues.beginAt(id, entry.offset());
+            if (empty) {
+                beginWith(id, entry);
             }
             empty = false;
             // After a crash the log may be shorter than the plan. The dispatcher adds what it reaches later.
@@ -117,35 +128,23 @@ final class QueueRebuild {
         if (empty && state.end() > 0) {
             queues.beginAt(id, state.end());
         }
+        return !empty;
     }
 
-    private void appendNewer(long asOf, Map<QueueId, Long> newerFrom) throws IOException {
-        LogRanges log = new LogRanges(store);
-        long end = store.getReputFromOffset();
-        long at = Math.max(asOf, log.begin());
-        if (at < end && log.sizeAt(at) < 0) {
-            at -= at % log.fileSize();
-        }
-        while (at < end) {
-            requireRunning();
-            long size = log.sizeAt(at);
-            if (size > 0) {
-                DispatchRequest message =
-                        store.checkMessageAndReturnSize(ByteBuffer.wrap(log.messageAt(at)), false, false, false);
-                if (message.isSuccess()) {
-                    append(message, newerFrom);
-                }
-            }
-            at += size > 0 ? size : log.fileSize() - at % log.fileSize();
+    private void beginWith(QueueId id, QueueEntry first) throws IOException {
+        if (first.offset() > 0 && queues.mayBeginBefore(first.position())) {
+            queues.beginAt(id, first.offset());
         }
     }
 
-    private void append(DispatchRequest message, Map<QueueId, Long> newerFrom) throws IOException {
+    private void append(DispatchRequest message, Map<QueueId, Long> newerFrom, Set<QueueId> empty) throws IOException {
+        requireRunning();
         for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
             if (message.getCommitLogOffset() >= newerFrom.getOrDefault(entry.getKey(), Long.MAX_VALUE)) {
-                if (entry.getValue().offset() == 0) {
+                if (empty.remove(entry.getKey()) || entry.getValue().offset() == 0) {
                     queues.finishAppended();
                     queues.delete(entry.getKey());
+                    beginWith(entry.getKey(), entry.getValue());
                 }
                 queues.append(entry.getKey(), entry.getValue(), message.getStoreTimestamp());
             }
@@ -153,7 +152,7 @@ final class QueueRebuild {
     }
 
     private void requireRunning() throws IOException {
-        if (store.isShutdown()) {
+        if (closing) {
             throw new IOException("the store is closing; the rebuild continues after the next start");
         }
     }

@@ -11,7 +11,12 @@ import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Rebuilds a slave's queues from its master's, in batches: the dispatcher and a promotion wait for a batch that has begun. */
-record QueueRepair(DefaultMessageStore store, StoreQueues queues, QueueMaintenance maintenance, QueueHost host) {
+record QueueRepair(
+        DefaultMessageStore store,
+        StoreQueues queues,
+        QueueMaintenance maintenance,
+        QueueHost host,
+        MasterDeletions deletions) {
     private static final int MAX_QUEUES_PER_BATCH = 64;
     /** A single queue may have more. */
     private static final long MAX_ENTRIES_PER_BATCH = 300_000;
@@ -55,7 +60,9 @@ record QueueRepair(DefaultMessageStore store, StoreQueues queues, QueueMaintenan
             });
             if (!possible.isEmpty()) {
                 maintenance.rebuild(
-                        draft -> new RebuildPlan(store, master).write(draft, possible, comparison), cancelled);
+                        draft -> new RebuildPlan(store, master).write(draft, possible, comparison),
+                        deletions.afterRebuild(possible, comparison),
+                        cancelled);
             }
         } catch (Exception e) {
             return Optional.of("the rebuild failed: " + e.getMessage());

@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.store.Deletions;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -50,8 +52,12 @@ final class QueueServer {
         if (!queues.areWritable()) {
             throw new IOException("the master cannot write its queues");
         }
-        return new QueueProtocol.States(
-                store.getMinPhyOffset(), asOf, until, mark, changes.since(request.known(), MAX_STATES));
+        QueueChanges.Page page = changes.since(request.known(), MAX_STATES);
+        boolean sameHistory = page.cursor().history() == request.known().history();
+        // After the states, so that a deleted queue comes with its record.
+        Optional<Deletions.Page> deletions = request.deletions()
+                .map(known -> queues.deletions().since(sameHistory ? known.cursor() : 0, MAX_STATES));
+        return new QueueProtocol.States(store.getMinPhyOffset(), asOf, until, mark, page, deletions);
     }
 
     private void readChanges() throws IOException {

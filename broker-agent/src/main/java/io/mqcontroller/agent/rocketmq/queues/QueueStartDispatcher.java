@@ -2,7 +2,9 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import io.mqcontroller.agent.store.Deletion;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -75,6 +77,7 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         if (end > 0) {
             LOG.info(
                     "agent: {} ended at offset {}, and begins again with the message at {}", id, end, entry.position());
+            queues.deletions().putAll(List.of(new Deletion(id.subject(), entry.position())));
             host.rewindConsumers(id);
         }
         queue = queues.find(id);
@@ -94,10 +97,12 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
 
     /**
      * A read may have created an empty queue before the type of its topic was known. In RocksDB, a read during a deletion may also have
-     * stored the old minimum offset again, and consumers would skip the new messages up to it.
+     * stored the old minimum offset again, and consumers would skip the new messages up to it. A recovery that finds a
+     * queue without entries makes it skip every message that is already in the log.
      */
     private boolean canBeginWith(ConsumeQueueInterface empty, QueueEntry first) {
         return StoreQueues.isBatch(empty) == queues.createsBatchQueues(empty.getTopic())
+                && StoreQueues.endsBefore(empty, first)
                 && (first.offset() > 0 || empty.getMinOffsetInQueue() <= 0);
     }
 

@@ -24,6 +24,11 @@ record QueueState(boolean batch, long first, long firstPosition, long end, long 
         return new QueueState(batch, end, NO_POSITION, end, NO_POSITION);
     }
 
+    /** Whether the queue has an unexpired message before this position. */
+    boolean beginsBefore(long position) {
+        return firstPosition != NO_POSITION && firstPosition < position;
+    }
+
     static QueueState read(DataInput in) throws IOException {
         return new QueueState(in.readBoolean(), in.readLong(), in.readLong(), in.readLong(), in.readLong());
     }

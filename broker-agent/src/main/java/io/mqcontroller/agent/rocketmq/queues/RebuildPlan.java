@@ -7,10 +7,9 @@ import java.io.DataOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
@@ -28,10 +27,21 @@ record RebuildPlan(DefaultMessageStore store, Source master) {
         List<QueueEntry> entries(QueueId queue, long from) throws Exception;
     }
 
-    /** Writes a plan that needs no master: it has no entries, and is complete as of position 0, so the whole log is dispatched again. */
-    static void writeFromLog(DefaultMessageStore store, Path file, Set<QueueId> ids) throws Exception {
-        Map<QueueId, QueueState> states = ids.stream().collect(Collectors.toMap(id -> id, id -> QueueState.ABSENT));
-        new RebuildPlan(store, (id, from) -> List.of()).write(file, states, new QueueComparison(0, 0));
+    /**
+     * Says how to build a queue from the commit log.
+     *
+     * @param from the position of its first message, or an earlier one
+     * @param end its end if the log has none of its messages
+     */
+    record Replay(long from, long end) {}
+
+    /** Writes a plan that needs no master: it has no entries, and is complete only up to where the log is dispatched again. */
+    static void writeFromLog(DefaultMessageStore store, Path file, Map<QueueId, Replay> replays) throws Exception {
+        Map<QueueId, QueueState> states = new HashMap<>();
+        replays.forEach((id, replay) -> states.put(
+                id, new QueueState(false, replay.end(), QueueState.NO_POSITION, replay.end(), replay.from() - 1)));
+        long asOf = replays.values().stream().mapToLong(Replay::from).min().orElseThrow();
+        new RebuildPlan(store, (id, from) -> List.of()).write(file, states, new QueueComparison(asOf, Long.MAX_VALUE));
     }
 
     /** Changes no queue. The file is synced on return. */

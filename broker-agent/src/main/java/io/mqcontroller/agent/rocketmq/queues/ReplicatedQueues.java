@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.rocketmq.compat.QueueRemovals;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -10,11 +11,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -29,6 +33,7 @@ import org.rocksdb.RocksDBException;
  * sits among the store's dispatchers, where {@link #of} finds it.
  */
 public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequestProcessor {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long POLL_NANOS = 2_000_000;
 
     private final DefaultMessageStore store;
@@ -37,6 +42,7 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
     private final QueueMaintenance maintenance;
+    private final LackingQueues lacking;
     private final boolean supported;
     private final SlaveComparisons slaves =
             new SlaveComparisons(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2), System::nanoTime);
@@ -55,7 +61,8 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         } catch (IOException e) {
             throw new UncheckedIOException("the records of deletions cannot be read: " + e.getMessage(), e);
         }
-        queues = new StoreQueues(store);
+        queues = new StoreQueues(store, deletions);
+        lacking = new LackingQueues(queues::deletedBefore, store::getMinPhyOffset, System::nanoTime);
         dispatcher = new QueueStartDispatcher(store, queues, host);
         maintenance = new QueueMaintenance(store, queues, dispatcher);
         supported = new QueueStorage(store).isSupported();
@@ -69,10 +76,12 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         } catch (Exception e) {
             throw new IllegalStateException("queues of the wrong type could not be set aside: " + e, e);
         }
-        store.getDispatcherList().addFirst(added);
         if (added.supported) {
+            DeletedMessageFilter.addTo(store, added.queues);
+            QueueRemovals.addTo(store, (topic, number) -> added.deletions.record(new QueueId(topic, number).subject()));
             store.getPutMessageHookList().add(new QueueTypeHook(added.queues));
         }
+        store.getDispatcherList().addFirst(added);
     }
 
     public static ReplicatedQueues of(DefaultMessageStore store) {
@@ -95,6 +104,18 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         return deletions;
     }
 
+    /** Rebuilds damaged queues from the commit log. To be called when the dispatcher runs, and before the store has a role. */
+    public void start() {
+        // After RocketMQ's hooks, which give a delayed message another queue.
+        store.getPutMessageHookList().add(lacking);
+        maintenance.start();
+    }
+
+    /** Writes the checkpoint of the queues now, which otherwise happens periodically. */
+    public void checkpoint() {
+        maintenance.checkpoints().update();
+    }
+
     /** Neither serves nor follows from now on. Does not block. */
     public synchronized void leaveRole() {
         server = null;
@@ -114,6 +135,8 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     public void lead() throws IOException {
         // RocksDB gives the next message the offset behind the last entry that it has written.
         queues.awaitReadable(dispatcher.dispatchedEnd());
+        deletions.limitTo(store.getMaxPhyOffset());
+        lacking.clear();
         slaves.invalidate();
         server = new QueueServer(store, queues, dispatcher, slaves);
     }
@@ -138,9 +161,11 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         }
     }
 
-    /** Why consumers might get other messages from this slave than from its master. */
+    /** Why consumers might get other messages from this replica than from another. */
     public Optional<String> problem() {
-        return Optional.ofNullable(follower).flatMap(QueueFollower::problem);
+        return server != null
+                ? lacking.problem()
+                : Optional.ofNullable(follower).flatMap(QueueFollower::problem);
     }
 
     /** Starts a comparison with the master's queues as they are now. The result tells whether it has finished. */
@@ -161,12 +186,31 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         return slaves.isComparing(slaveId);
     }
 
-    /** Blocks until the slaves in the SyncStateSet have followed all changes of queues so far, and returns whether they did in time. */
+    /**
+     * Blocks until the deletions so far are on the disk, and the slaves in the SyncStateSet have followed all changes of queues. Returns
+     * whether they did in time.
+     */
     public boolean awaitSlaves(long timeoutMs) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        try {
+            deletions.sync();
+        } catch (IOException e) {
+            LOG.warn("agent: a deletion could not be recorded; check the disk: {}", e.toString());
+        }
+        // Earlier states would make a slave take the last deleted messages for new ones.
+        long deletedAt = deletions.highestPosition();
+        if (!awaitWhile(() -> store.getReputFromOffset() < deletedAt, deadlineNanos)) {
+            return false;
+        }
         long mark = slaves.nextMark();
-        long beganNanos = System.nanoTime();
-        while (server != null && slaves.anyLags(((AutoSwitchHAService) store.getHaService()).getSyncStateSet(), mark)) {
-            if (System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(timeoutMs)) {
+        return awaitWhile(
+                () -> slaves.anyLags(((AutoSwitchHAService) store.getHaService()).getSyncStateSet(), mark),
+                deadlineNanos);
+    }
+
+    private boolean awaitWhile(BooleanSupplier waiting, long deadlineNanos) {
+        while (server != null && waiting.getAsBoolean()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -189,6 +233,11 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     public void close() {
         leaveRole();
         maintenance.close();
+    }
+
+    /** Writes the last checkpoint. To be called when neither the commit log nor a queue grows any more. */
+    public void onLogClosed() {
+        maintenance.checkpoints().close();
     }
 
     /** Reads from disk, and must be called on one thread only. */
@@ -218,6 +267,11 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
             QueueProtocol.StatesRequest request = QueueProtocol.StatesRequest.read(body);
             // First, and also before the promotion has finished: the slave's log may catch up sooner than it gets a
             // response.
+            lacking.onReport(
+                    request.brokerId(),
+                    request.deletions()
+                            .map(QueueProtocol.DeletionsRequest::lacking)
+                            .orElse(Map.of()));
             slaves.onReport(request.brokerId(), request.comparedMark());
             maintenance.openAll();
             response = requireMaster(serving).states(request)::write;

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import io.mqcontroller.agent.store.Deletions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,10 +35,28 @@ final class StoreQueues {
 
     private final DefaultMessageStore store;
     private final QueueStorage storage;
+    private final Deletions deletions;
 
-    StoreQueues(DefaultMessageStore store) {
+    StoreQueues(DefaultMessageStore store, Deletions deletions) {
+        this.deletions = deletions;
         this.store = store;
         storage = new QueueStorage(store);
+    }
+
+    Deletions deletions() {
+        return deletions;
+    }
+
+    /** The queue's messages before this position are deleted. */
+    long deletedBefore(QueueId id) {
+        return deletions.position(id.subject());
+    }
+
+    List<QueueId> all() {
+        return store.getConsumeQueueTable().values().stream()
+                .flatMap(topic -> topic.values().stream())
+                .map(QueueId::of)
+                .toList();
     }
 
     /** Null: the store's table lacks the queue. */
@@ -155,8 +174,18 @@ final class StoreQueues {
                 new QueueEntry(first, unit.getBatchNum(), unit.getPos(), unit.getSize(), unit.getTagsCode()));
     }
 
-    /** The entries that a message gets: one in its own queue, and one in each light message queue that it names. */
+    /** The entries that a message gets, apart from those in queues that were deleted after it. */
     Map<QueueId, QueueEntry> entriesOf(DispatchRequest message) {
+        Map<QueueId, QueueEntry> entries = originalEntriesOf(message);
+        if (message.getCommitLogOffset() < deletions.highestPosition()) {
+            entries = new HashMap<>(entries);
+            entries.keySet().removeIf(id -> message.getCommitLogOffset() < deletedBefore(id));
+        }
+        return entries;
+    }
+
+    /** One entry in the message's own queue, and one in each light message queue that it names. */
+    Map<QueueId, QueueEntry> originalEntriesOf(DispatchRequest message) {
         int transaction = MessageSysFlag.getTransactionValue(message.getSysFlag());
         if (transaction != MessageSysFlag.TRANSACTION_NOT_TYPE
                 && transaction != MessageSysFlag.TRANSACTION_COMMIT_TYPE) {

@@ -101,6 +101,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     @Override
     public void start() throws Exception {
         DispatcherLoop.takeOver(getDefaultMessageStore());
+        ReplicatedQueues.of(getDefaultMessageStore()).start();
         TornTailRepair.of(getDefaultMessageStore()).run(savedRanges());
         if (getDefaultMessageStore().isSyncDiskFlush()) {
             preloader.start();
@@ -298,6 +299,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         pending.close();
         preloader.close();
         DispatcherStop.atConfirmOffset(getDefaultMessageStore());
+        ReplicatedQueues.of(getDefaultMessageStore()).onLogClosed();
     }
 
     @Override

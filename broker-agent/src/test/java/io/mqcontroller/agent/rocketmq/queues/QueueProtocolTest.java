@@ -3,12 +3,15 @@ package io.mqcontroller.agent.rocketmq.queues;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mqcontroller.agent.store.Deletion;
+import io.mqcontroller.agent.store.Deletions;
 import java.io.DataInput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Holds the bytes that agents of different releases exchange. */
@@ -23,13 +26,40 @@ class QueueProtocolTest {
     @Test
     void statesKeepTheirBytes() throws IOException {
         QueueChanges.Cursor cursor = new QueueChanges.Cursor(5, 6);
-        QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(2, cursor, 4, true);
+        QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(2, cursor, 4, true, Optional.empty());
         assertBytes(longs(2, 5, 6, 4) + "01", request, request::write, QueueProtocol.StatesRequest::read);
 
         QueueProtocol.States response = new QueueProtocol.States(
-                1, 2, 3, 4, new QueueChanges.Page(cursor, true, Map.of(QUEUE, new QueueState(true, 7, 8, 9, 10))));
+                1,
+                2,
+                3,
+                4,
+                new QueueChanges.Page(cursor, true, Map.of(QUEUE, new QueueState(true, 7, 8, 9, 10))),
+                Optional.empty());
         assertBytes(
                 longs(1, 2, 3, 4, 5, 6) + "01" + "00000001" + QUEUE_BYTES + "01" + longs(7, 8, 9, 10),
+                response,
+                response::write,
+                QueueProtocol.States::read);
+    }
+
+    @Test
+    void deletionsAreAppendedToTheBytesOfOlderReleases() throws IOException {
+        QueueChanges.Cursor cursor = new QueueChanges.Cursor(5, 6);
+        QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(
+                2, cursor, 4, true, Optional.of(new QueueProtocol.DeletionsRequest(7, Map.of(QUEUE, 8L))));
+        assertBytes(
+                longs(2, 5, 6, 4) + "01" + "01" + longs(7) + "00000001" + QUEUE_BYTES + longs(8),
+                request,
+                request::write,
+                QueueProtocol.StatesRequest::read);
+
+        Deletions.Page deletions = new Deletions.Page(7, true, 8, List.of(new Deletion(QUEUE.subject(), 9)));
+        QueueProtocol.States response = new QueueProtocol.States(
+                1, 2, 3, 4, new QueueChanges.Page(cursor, true, Map.of()), Optional.of(deletions));
+        assertBytes(
+                longs(1, 2, 3, 4, 5, 6) + "01" + "00000000" + "01" + longs(7) + "01" + longs(8) + "00000001" + "02"
+                        + QUEUE_BYTES + longs(9),
                 response,
                 response::write,
                 QueueProtocol.States::read);

@@ -407,8 +407,7 @@ final class LifecycleGroup implements AutoCloseable {
 
     /** Stops all replicas gracefully, and elects one before it has met another. */
     void restartAll(StoreReplica next) throws Exception {
-        // RocketMQ dispatches again what follows the last entry of all queues, even messages of a deleted topic.
-        send(FILLER, 10);
+
         check();
         slaves.add(master);
         slaves.forEach(StoreReplica::close);

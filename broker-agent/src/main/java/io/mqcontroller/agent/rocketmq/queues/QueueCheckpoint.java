@@ -1,0 +1,52 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import io.mqcontroller.agent.store.CheckedBlocks;
+import io.mqcontroller.agent.store.FileSync;
+import java.io.DataInput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lists the queues that a store had, so that its next start notices a lost one without asking another replica.
+ *
+ * @param asOf the states cover all messages before this position
+ * @param closedAt the end of the commit log when the store was closed, or {@link #OPEN}
+ */
+@NullMarked
+record QueueCheckpoint(long asOf, long writtenAtWallMs, long closedAt, Map<QueueId, QueueState> states) {
+    static final long OPEN = Long.MAX_VALUE;
+    /** A running store never has an older checkpoint. */
+    static final long MAX_AGE_MS = TimeUnit.MINUTES.toMillis(10);
+
+    private static final int FORMAT = 1;
+
+    /** Empty: the file is missing or corrupt. */
+    static Optional<QueueCheckpoint> read(Path file) throws IOException {
+        List<DataInput> blocks = CheckedBlocks.read(file, FORMAT);
+        if (blocks.isEmpty()) {
+            return Optional.empty();
+        }
+        DataInput in = blocks.get(0);
+        return Optional.of(
+                new QueueCheckpoint(in.readLong(), in.readLong(), in.readLong(), QueueProtocol.readStates(in)));
+    }
+
+    void write(Path file) throws IOException {
+        FileSync.replace(file, CheckedBlocks.encode(FORMAT, out -> {
+            out.writeLong(asOf);
+            out.writeLong(writtenAtWallMs);
+            out.writeLong(closedAt);
+            QueueProtocol.writeStates(out, states);
+        }));
+    }
+
+    /** Whether the store was used since by a broker that keeps no checkpoint. That broker recorded no deletions either. */
+    boolean isOutdated(long logEnd, long lastMessageWallMs) {
+        return logEnd > closedAt || (closedAt == OPEN && lastMessageWallMs > writtenAtWallMs + MAX_AGE_MS);
+    }
+}

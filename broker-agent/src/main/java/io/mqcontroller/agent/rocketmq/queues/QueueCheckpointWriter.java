@@ -1,0 +1,150 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.StoreCheckpoint;
+import org.jspecify.annotations.NullMarked;
+
+/** Keeps a store's {@link QueueCheckpoint} current, and reads only the queues that have changed. For any thread. */
+@NullMarked
+final class QueueCheckpointWriter {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final long PERIOD_MS = 10_000;
+
+    private final DefaultMessageStore store;
+    private final StoreQueues queues;
+    private final QueueStartDispatcher dispatcher;
+    private final QueueScanner scanner;
+    private final Path file;
+    private final Map<QueueId, QueueState> states = new HashMap<>();
+    private final Set<QueueId> changed = new HashSet<>();
+    private final FollowerLoop loop =
+            new FollowerLoop("mqagent-queue-checkpoint", "the checkpoint of queues", PERIOD_MS);
+    private long writtenAtWallMs;
+    private boolean running;
+    /** The highest position of a message in {@link #states}. A recovery leaves entries that are ahead of the dispatcher. */
+    private volatile long lastPosition = QueueState.NO_POSITION;
+
+    QueueCheckpointWriter(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher) {
+        this.store = store;
+        this.queues = queues;
+        this.dispatcher = dispatcher;
+        scanner = new QueueScanner(store::getConsumeQueueTable);
+        file = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), "queueCheckpoint");
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** To be called when the queues have been checked against the previous checkpoint. */
+    synchronized void start() {
+        running = true;
+        update();
+        loop.start(
+                () -> {
+                    update();
+                    return PERIOD_MS;
+                },
+                failure -> {});
+    }
+
+    synchronized void update() {
+        writeOrRemove(QueueCheckpoint.OPEN);
+    }
+
+    /** Does not block. */
+    boolean mayReachBeyond(long position) {
+        return position < store.getReputFromOffset() || position <= lastPosition;
+    }
+
+    /** Runs a change after which the previous checkpoint is wrong. */
+    synchronized void updateAfter(QueueStartDispatcher.Change truncation) throws IOException {
+        try {
+            truncation.run();
+        } finally {
+            writtenAtWallMs = 0;
+            update();
+        }
+    }
+
+    /** To be called when the commit log no longer grows. */
+    synchronized void close() {
+        loop.end();
+        writtenAtWallMs = 0;
+        writeOrRemove(store.getMaxPhyOffset());
+        running = false;
+    }
+
+    private void writeOrRemove(long closedAt) {
+        try {
+            if (running) {
+                write(closedAt);
+            }
+        } catch (IOException | RuntimeException | InternalError e) {
+            writtenAtWallMs = 0;
+            // The previous one may name truncated messages, or queues whose deletion could not be recorded.
+            if (file.toFile().delete()) {
+                LOG.warn("agent: {} cannot be written, and was removed; check the disk: {}", file, e.toString());
+            }
+        }
+    }
+
+    private void write(long closedAt) throws IOException {
+        queues.deletions().sync();
+        long asOf = store.getReputFromOffset();
+        queues.awaitReadable(dispatcher.dispatchedEnd());
+        long nowWallMs = System.currentTimeMillis();
+        if (readChanges() || Math.abs(nowWallMs - writtenAtWallMs) > QueueCheckpoint.MAX_AGE_MS / 2) {
+            secureLog();
+            new QueueCheckpoint(asOf, nowWallMs, closedAt, states).write(file);
+            writtenAtWallMs = nowWallMs;
+        }
+    }
+
+    /** Returns whether there were any. */
+    private boolean readChanges() {
+        scanner.scan(changed::add);
+        long logBegin = store.getMinPhyOffset();
+        states.forEach((id, state) -> {
+            if (state.beginsBefore(logBegin)) {
+                changed.add(id);
+            }
+        });
+        for (QueueId id : changed) {
+            QueueState state = queues.state(id);
+            if (state.end() == 0) {
+                states.remove(id);
+            } else if (!state.equals(QueueState.UNKNOWN)) {
+                states.put(id, state);
+            }
+        }
+        lastPosition = states.values().stream()
+                .mapToLong(QueueState::lastPosition)
+                .max()
+                .orElse(QueueState.NO_POSITION);
+        boolean any = !changed.isEmpty();
+        changed.clear();
+        return any;
+    }
+
+    /** Makes RocketMQ's recovery reach the messages that the checkpoint names, or every power cut would look like damage. */
+    private void secureLog() {
+        long dispatched = Math.min(store.getReputFromOffset(), store.getMaxPhyOffset());
+        new LogRanges(store).sync(store.getFlushedWhere(), dispatched);
+        StoreCheckpoint recovery = store.getStoreCheckpoint();
+        if (recovery.getConfirmPhyOffset() < dispatched) {
+            recovery.setConfirmPhyOffset(dispatched);
+        }
+        recovery.flush();
+    }
+}

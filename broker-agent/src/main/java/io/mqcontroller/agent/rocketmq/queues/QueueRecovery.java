@@ -1,0 +1,93 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the queues of a starting store that contradict its {@link QueueCheckpoint}, the commit log after that checkpoint, or a recorded
+ * deletion. As master, the store would hide their messages, and assign their offsets again. Needs a paused dispatcher.
+ */
+@NullMarked
+record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
+    Map<QueueId, RebuildPlan.Replay> findDamaged(Path checkpointFile) throws IOException {
+        Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(checkpointFile);
+        long logEnd = store.getMaxPhyOffset();
+        if (checkpoint.isPresent() && logEnd > 0) {
+            if (!checkpoint.get().isOutdated(logEnd, store.getStoreCheckpoint().getPhysicMsgTimestamp())) {
+                return findDamaged(checkpoint.get());
+            }
+            queues.deletions().setCompleteFrom(logEnd);
+        }
+        // A failover under an older release may have undone a deletion.
+        queues.all().stream().filter(this::hasDeletedMessages).forEach(id -> queues.deletions()
+                .revoke(id.subject()));
+        return Map.of();
+    }
+
+    private Map<QueueId, RebuildPlan.Replay> findDamaged(QueueCheckpoint checkpoint) throws IOException {
+        Set<QueueId> damaged = new HashSet<>(checkpoint.states().keySet());
+        damaged.addAll(queues.all());
+        damaged.removeIf(id -> isIntact(id, expected(id, checkpoint), checkpoint.asOf()));
+        new LogMessages(store).forEachDispatched(checkpoint.asOf(), message -> queues.entriesOf(message)
+                .forEach((id, entry) -> {
+                    if (!has(id, entry.offset(), entry.position())) {
+                        damaged.add(id);
+                    }
+                }));
+        return damaged.stream().collect(Collectors.toMap(id -> id, id -> replay(id, checkpoint)));
+    }
+
+    private QueueState expected(QueueId id, QueueCheckpoint checkpoint) {
+        QueueState state = checkpoint.states().getOrDefault(id, QueueState.ABSENT);
+        long existedAt = state.lastPosition() == QueueState.NO_POSITION ? checkpoint.asOf() - 1 : state.lastPosition();
+        return queues.deletedBefore(id) > existedAt ? QueueState.ABSENT : state;
+    }
+
+    private boolean isIntact(QueueId id, QueueState expected, long asOf) {
+        if (hasDeletedMessages(id)) {
+            return false;
+        }
+        QueueState own = queues.state(id);
+        if (expected.end() == 0) {
+            // Without unexpired messages, only the checkpoint tells a deleted queue from its successor.
+            return own.end() == 0
+                    || own.first() < own.end()
+                    || !queues.deletions().isDeleted(id.subject())
+                    || asOf < store.getMinPhyOffset();
+        }
+        boolean endWasLost = expected.lastPosition() >= store.getMaxPhyOffset();
+        return (endWasLost || own.end() >= expected.end())
+                && has(id, expected.first(), expected.firstPosition())
+                && has(id, expected.end() - 1, expected.lastPosition());
+    }
+
+    private boolean hasDeletedMessages(QueueId id) {
+        return queues.deletions().isDeleted(id.subject()) && queues.state(id).beginsBefore(queues.deletedBefore(id));
+    }
+
+    /** True also if the commit log no longer has this position. */
+    private boolean has(QueueId id, long offset, long position) {
+        return position < store.getMinPhyOffset()
+                || position >= store.getMaxPhyOffset()
+                || queues.view(id).positionAt().applyAsLong(offset) == position;
+    }
+
+    private RebuildPlan.Replay replay(QueueId id, QueueCheckpoint checkpoint) {
+        QueueState expected = expected(id, checkpoint);
+        long from = expected.beginsBefore(checkpoint.asOf()) ? expected.firstPosition() : checkpoint.asOf();
+        // A repair after the checkpoint may have added older messages.
+        QueueState own = queues.state(id);
+        if (own.beginsBefore(from) && own.lastPosition() >= queues.deletedBefore(id)) {
+            from = own.firstPosition();
+        }
+        boolean expired = expected.lastPosition() < store.getMinPhyOffset();
+        return new RebuildPlan.Replay(Math.max(from, queues.deletedBefore(id)), expired ? expected.end() : 0);
+    }
+}

@@ -38,7 +38,7 @@ final class QueueRebuild {
 
     /** Names a file for a new plan. The follower of an earlier master may still be writing its own. */
     Path newDraft() throws IOException {
-        return Files.createTempFile(plan.getParent(), PLAN, ".draft");
+        return Files.createTempFile(plan.getParent(), PLAN + "-", ".draft");
     }
 
     /** Removes the drafts that a crash has left. */

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.store.Deletions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.attribute.CQType;
 import org.apache.rocketmq.common.message.MessageConst;
@@ -22,6 +24,7 @@ import org.apache.rocketmq.common.utils.QueueTypeUtils;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
 
@@ -118,6 +121,18 @@ final class StoreQueues {
                 first.position(),
                 end,
                 last.get().position());
+    }
+
+    /** Whether a file is missing between a queue's first and last one. */
+    boolean lacksFile(QueueId id) {
+        List<MappedFile> files = Optional.ofNullable(listed(id))
+                .flatMap(StoreInternals::filesOf)
+                .map(queue -> List.copyOf(queue.getMappedFiles()))
+                .orElse(List.of());
+        return IntStream.range(1, files.size())
+                .anyMatch(
+                        i -> files.get(i).getFileFromOffset() - files.get(i - 1).getFileFromOffset()
+                                != files.get(i).getFileSize());
     }
 
     QueueComparison.Own view(QueueId id) {

@@ -40,6 +40,8 @@ import org.apache.rocketmq.store.StoreType;
 import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.queue.BatchConsumeQueue;
+import org.apache.rocketmq.store.timer.TimerLog;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /** Operates a group of real stores as producers, operators and controllers would, and checks each replica that calls itself fit. */
 final class LifecycleGroup implements AutoCloseable {
@@ -60,6 +62,9 @@ final class LifecycleGroup implements AutoCloseable {
     /** They follow each master, but are neither checked nor elected. */
     private final List<StoreReplica> unchecked = new ArrayList<>();
 
+    /** Later than any run ends. */
+    private final long dueWallMs = System.currentTimeMillis() / 1_000 * 1_000 + TimeUnit.HOURS.toMillis(12);
+
     private StoreReplica master;
     private int epoch;
     private boolean deletionsConfirmed = true;
@@ -74,14 +79,23 @@ final class LifecycleGroup implements AutoCloseable {
         UNLISTED
     }
 
-    /** How a replica keeps its queues. */
-    record Storage(boolean rocksDb, int entriesPerFile) {
+    /** How a replica keeps its queues, and whether it runs {@link StoreServices}. */
+    record Storage(boolean rocksDb, int entriesPerFile, boolean services) {
         static final Storage FILES = new Storage(false, 16);
+
+        Storage(boolean rocksDb, int entriesPerFile) {
+            this(rocksDb, entriesPerFile, false);
+        }
 
         void applyTo(AgentStoreConfig config) {
             config.setMappedFileSizeConsumeQueue(entriesPerFile * ConsumeQueue.CQ_STORE_UNIT_SIZE);
             config.setMapperFileSizeBatchConsumeQueue(entriesPerFile * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
             config.setStoreType((rocksDb ? StoreType.DEFAULT_ROCKSDB : StoreType.DEFAULT).getStoreType());
+            config.setTimerWheelEnable(services);
+            config.setMappedFileSizeTimerLog(8 * TimerLog.UNIT_SIZE);
+            config.setTimerGetMessageThreadNum(1);
+            config.setTimerPutMessageThreadNum(1);
+            config.setMaxMessageSize(StoreReplica.FILE_BYTES);
             config.setEnableLmq(true);
             config.setEnableMultiDispatch(true);
             config.setCompactionCqMappedFileSize(entriesPerFile * BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
@@ -101,6 +115,7 @@ final class LifecycleGroup implements AutoCloseable {
         master = first;
         master.restart(false);
         master.lead(++epoch, Set.of(master.id()));
+        List.of(StoreServices.TIMED, StoreServices.HALF, StoreServices.OUTCOMES).forEach(model::clear);
         create(FILLER.topic(), Kind.SIMPLE);
         send(FILLER, 10);
     }
@@ -223,7 +238,27 @@ final class LifecycleGroup implements AutoCloseable {
         return new QueueId(MixAll.LMQ_PREFIX + topic, 0);
     }
 
+    /** Stores a half message. If it commits, the transaction check also finishes with all earlier ones. */
+    void sendInTransaction(QueueId queue, boolean commits) {
+        send(StoreServices.HALF, 10);
+        if (commits) {
+            send(queue, 10, MessageSysFlag.TRANSACTION_COMMIT_TYPE);
+            send(StoreServices.OUTCOMES, 1);
+            checkTransactions(0);
+        }
+    }
+
+    private void checkTransactions(int unacknowledged) {
+        long end = model.end(StoreServices.HALF);
+        model.commit(StoreServices.HALF, end);
+        master.services().ifPresent(services -> services.setCheckedUntil(end + unacknowledged));
+    }
+
     void send(QueueId queue, int bytes) {
+        send(queue, bytes, MessageSysFlag.TRANSACTION_NOT_TYPE);
+    }
+
+    private void send(QueueId queue, int bytes, int transaction) {
         Kind kind = kinds.get(queue.topic());
         int count = kind == Kind.BATCH ? 1 + bytes % 4 : 1;
         QueueId light = lightQueueOf(queue.topic());
@@ -238,7 +273,7 @@ final class LifecycleGroup implements AutoCloseable {
             properties.put(MessageConst.PROPERTY_KEYS, model.newKey(queue));
         }
         MessageExtBrokerInner message = message(queue, "b".repeat(bytes), properties);
-        message.setSysFlag(count > 1 ? MessageSysFlag.INNER_BATCH_FLAG : 0);
+        message.setSysFlag(transaction | (count > 1 ? MessageSysFlag.INNER_BATCH_FLAG : 0));
         PutMessageResult result = master.store().putMessage(message);
         assertEquals(PutMessageStatus.PUT_OK, result.getPutMessageStatus());
         AppendMessageResult stored = result.getAppendMessageResult();
@@ -248,8 +283,13 @@ final class LifecycleGroup implements AutoCloseable {
         }
     }
 
-    private static MessageExtBrokerInner message(QueueId queue, String body, Map<String, String> properties) {
-        MessageExtBrokerInner message = StoreReplica.message(body, properties);
+    private MessageExtBrokerInner message(QueueId queue, String body, Map<String, String> properties) {
+        Map<String, String> all = new HashMap<>(properties);
+        if (queue.equals(StoreServices.TIMED)) {
+            all.put(TimerMessageStore.TIMER_OUT_MS, Long.toString(dueWallMs));
+            all.put(MessageConst.PROPERTY_REAL_TOPIC, FILLER.topic());
+        }
+        MessageExtBrokerInner message = StoreReplica.message(body, all);
         message.setTopic(queue.topic());
         message.setQueueId(queue.number());
         return message;
@@ -279,6 +319,7 @@ final class LifecycleGroup implements AutoCloseable {
             DefaultMessageStore store = replica.store();
             // A file that expires in practice was flushed long ago.
             await(() -> replica + " has flushed its log", () -> store.flush() == store.getMaxPhyOffset());
+            replica.queues().checkpoint();
             long lastFile = store.getMaxPhyOffset() - store.getMaxPhyOffset() % StoreReplica.FILE_BYTES;
             await(() -> replica + " has deleted its old files", () -> {
                 store.getCommitLog().deleteExpiredFile(0, 0, 0, true, 1);
@@ -370,13 +411,39 @@ final class LifecycleGroup implements AutoCloseable {
         }
         master.replication().setSyncStateSet(members);
         confirmDeletions();
-        slaves.forEach(slave -> slave.host().copyOf(master.host()));
+        slaves.forEach(this::copyMetadata);
+    }
+
+    private void copyMetadata(StoreReplica slave) {
+        slave.host().copyOf(master.host());
+        copyProgress(slave);
+    }
+
+    private void copyProgress(StoreReplica slave) {
+        slave.services()
+                .ifPresent(services -> services.copyProgressOf(master.services().orElseThrow()));
+    }
+
+    private void assertDeliveredBy(StoreReplica replica) {
+        awaitDispatch(replica);
+        model.assertDeliveredBy(replica);
+        if (replica.services().isPresent()) {
+            awaitTimer(replica, model.end(StoreServices.TIMED));
+            model.assertPendingIn(replica, dueWallMs);
+        }
+    }
+
+    private void awaitTimer(StoreReplica replica, long offset) {
+        replica.services()
+                .ifPresent(services -> await(
+                        () -> "the timer of " + replica + " is at " + offset + ", not " + services.scheduledUntil(),
+                        () -> services.scheduledUntil() == offset
+                                || replica.store().getMinOffsetInQueue(StoreServices.TIMED.topic(), 0) == offset));
     }
 
     /** Waits for what a switchover waits for, and checks the consumer's view on every replica. */
     void check() {
-        awaitDispatch(master);
-        model.assertDeliveredBy(master);
+        assertDeliveredBy(master);
         for (StoreReplica slave : slaves) {
             awaitLog(slave);
             slave.host().copyOf(master.host());
@@ -384,8 +451,8 @@ final class LifecycleGroup implements AutoCloseable {
             await(
                     () -> unfit(slave),
                     () -> compared.getAsBoolean() && problem(slave).isEmpty());
-            awaitDispatch(slave);
-            model.assertDeliveredBy(slave);
+            copyProgress(slave);
+            assertDeliveredBy(slave);
         }
         deletionsConfirmed = true;
     }
@@ -411,6 +478,20 @@ final class LifecycleGroup implements AutoCloseable {
         check();
         slaves.add(master);
         slaves.forEach(StoreReplica::close);
+        startAll(next);
+    }
+
+    /** Kills all replicas, which then wait for {@link #startAll}. */
+    void killAll() throws IOException {
+        check();
+        slaves.add(master);
+        for (StoreReplica replica : slaves) {
+            replica.kill();
+        }
+    }
+
+    /** Elects one of the stopped replicas before it has met another. */
+    void startAll(StoreReplica next) throws Exception {
         for (StoreReplica replica : slaves) {
             replica.restart(false);
         }
@@ -425,17 +506,21 @@ final class LifecycleGroup implements AutoCloseable {
      */
     StoreReplica failOver(StoreReplica next, Optional<QueueId> unreplicated) throws Exception {
         slaves.forEach(this::awaitLog);
-        // A topic's attributes are lost with a master that dies before a slave has fetched them.
-        if (!master.host().topics.equals(next.host().topics)) {
-            awaitDispatch(next);
-        }
+
         for (StoreReplica slave : followers()) {
             slave.disconnect();
         }
         StoreReplica old = master;
         unreplicated.ifPresent(
                 queue -> old.store().putMessage(message(queue, "lost", Map.of(MessageConst.PROPERTY_KEYS, "lost"))));
-        old.close();
+        // The services have read that message, and their positions reach the slave without it.
+        if (unreplicated.equals(Optional.of(StoreServices.TIMED))) {
+            awaitTimer(old, model.end(StoreServices.TIMED) + 1);
+        } else if (unreplicated.equals(Optional.of(StoreServices.HALF))) {
+            checkTransactions(1);
+        }
+        copyProgress(next);
+        old.kill();
         old.host().silent = false;
         promote(next);
         return old;
@@ -451,8 +536,7 @@ final class LifecycleGroup implements AutoCloseable {
         slaves.remove(next);
         master = next;
         master.lead(++epoch, Set.of(master.id()));
-        awaitDispatch(master);
-        model.assertDeliveredBy(master);
+        assertDeliveredBy(master);
         // The operator repeats the changes of topics that the failover has undone.
         master.host().topics.keySet().removeIf(topic -> kinds.getOrDefault(topic, Kind.UNLISTED) == Kind.UNLISTED);
         kinds.forEach(this::configure);
@@ -465,7 +549,7 @@ final class LifecycleGroup implements AutoCloseable {
         await(() -> slave + " has the log of " + master, () -> hasLog(slave));
     }
 
-    private Optional<String> awaitLogOrProblem(StoreReplica slave) {
+    Optional<String> awaitLogOrProblem(StoreReplica slave) {
         await(
                 () -> slave + " has the log of " + master + ", or names a problem",
                 () -> hasLog(slave) || slave.replication().logProblem().isPresent());
@@ -486,7 +570,7 @@ final class LifecycleGroup implements AutoCloseable {
         await(
                 () -> replica + " has dispatched its log",
                 () -> store.getReputFromOffset() == store.getMaxPhyOffset()
-                        && (!storage.isRocksDb() || storage.writtenUntil() >= store.getMaxPhyOffset())
+                        && (!storage.isRocksDb() || storage.writtenUntil() > model.lastPosition())
                         && !storage.isWriting());
     }
 

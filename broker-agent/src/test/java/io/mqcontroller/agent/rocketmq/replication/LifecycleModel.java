@@ -68,6 +68,39 @@ final class LifecycleModel {
         consumed.put(queue, offset);
     }
 
+    long consumed(QueueId queue) {
+        return consumed.getOrDefault(queue, 0L);
+    }
+
+    /** Each timed message is due exactly once, and the transaction check skips no open transaction. */
+    void assertPendingIn(StoreReplica replica, long dueWallMs) {
+        StoreServices services = replica.services().orElseThrow();
+        require(
+                "the list of timed messages at " + replica,
+                queues.get(StoreServices.TIMED).stream()
+                        .map(Acknowledged::position)
+                        .filter(position -> position >= unexpiredFrom)
+                        .toList(),
+                services.dueAt(dueWallMs).stream()
+                        .filter(position -> position >= unexpiredFrom)
+                        .toList());
+        long checked = services.checkedUntil();
+        require(
+                "the position of the transaction check at " + replica,
+                Math.min(checked, consumed(StoreServices.HALF)),
+                checked);
+    }
+
+    /** The position of the last message that is not deleted, or -1. */
+    long lastPosition() {
+        return queues.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Acknowledged::position)
+                .filter(position -> position >= unexpiredFrom)
+                .max()
+                .orElse(-1);
+    }
+
     void expireUntil(long position) {
         unexpiredFrom = position;
     }

@@ -1,10 +1,13 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
+import io.mqcontroller.agent.store.BrokerState;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,12 +23,15 @@ import org.apache.rocketmq.common.UtilAll;
 /**
  * Draws from a seed what operators do to a group of two or three over months, and has {@link LifecycleModel} check the consumer's view.
  * A new operation is a row in {@link #STEPS} or in {@link Return}; a new type of topic is a {@link Kind}.
+ * A new file needs only its row in the inventory, from which {@link StoreDamage} draws.
  */
 final class LifecycleRun {
     private static final int STEPS_PER_RUN = 25;
     private static final List<String> TOPICS = List.of("a", "b", "c");
     private static final List<Weighted> STEPS = List.of(
             new Weighted(9, run -> run.send(run.pick(TOPICS))),
+            new Weighted(2, run -> run.send(StoreServices.TIMED, 1 + run.random.nextInt(12))),
+            new Weighted(2, LifecycleRun::sendInTransaction),
             new Weighted(4, LifecycleRun::deleteTopic),
             new Weighted(4, LifecycleRun::expire),
             new Weighted(1, LifecycleRun::resetOffset),
@@ -34,11 +40,13 @@ final class LifecycleRun {
             new Weighted(2, LifecycleRun::switchOver),
             new Weighted(2, LifecycleRun::failOver),
             new Weighted(1, LifecycleRun::restartAll),
+            new Weighted(3, LifecycleRun::crashAll),
             new Weighted(1, LifecycleRun::check));
 
     private final Random random;
     private final LifecycleGroup group;
     private final boolean withRocksDb;
+    private final boolean withServices;
     private final List<String> history = new ArrayList<>();
     /** Replicas that are stopped or run an older agent, and will return. */
     private final List<StoreReplica> away = new ArrayList<>();
@@ -55,6 +63,8 @@ final class LifecycleRun {
     private enum Return {
         STOPPED,
         KILLED,
+        /** With a {@link StoreDamage}. */
+        DAMAGED,
         EMPTIED,
         /** From a backup of its first stop. */
         RESTORED,
@@ -75,6 +85,8 @@ final class LifecycleRun {
         random = new Random(new Random(seed).nextLong());
         this.group = group;
         withRocksDb = usesRocksDb(seed);
+        // A timer is slow to open, too.
+        withServices = seed % 5 == 0;
     }
 
     /** Every eighth seed: such a store takes much longer to open. */
@@ -113,7 +125,7 @@ final class LifecycleRun {
     }
 
     private StoreReplica newReplica() {
-        Storage storage = new Storage(withRocksDb && random.nextInt(4) > 0, pick(List.of(4, 16, 1_000)));
+        Storage storage = new Storage(withRocksDb && random.nextInt(4) > 0, pick(List.of(4, 16, 1_000)), withServices);
         StoreReplica replica = group.newReplica(storage);
         history.add("new " + replica.id() + " " + storage);
         return replica;
@@ -143,6 +155,13 @@ final class LifecycleRun {
         if (random.nextBoolean()) {
             group.consume(queue);
         }
+    }
+
+    private void sendInTransaction() {
+        QueueId queue = pickQueue(pick(TOPICS));
+        boolean commits = random.nextBoolean() && group.has(queue.topic());
+        history.add(commits ? "commit to " + queue.topic() + queue.number() : "open transaction");
+        group.sendInTransaction(queue, commits);
     }
 
     private void deleteTopic() {
@@ -182,8 +201,12 @@ final class LifecycleRun {
         history.add("stop " + slave.id());
         group.stop(slave);
         away.add(slave);
-        if (!backups.containsKey(slave)) {
-            backups.put(slave, group.cloneOf(slave));
+        backUp(slave);
+    }
+
+    private void backUp(StoreReplica stopped) throws IOException {
+        if (!backups.containsKey(stopped)) {
+            backups.put(stopped, group.cloneOf(stopped));
         }
     }
 
@@ -204,6 +227,7 @@ final class LifecycleRun {
                 }
                 group.join(replica, false);
             }
+            case DAMAGED -> joinDamaged(replica, StoreDamage.draw(replica.folder(), random));
             case REPLACED -> group.join(newReplica(), false);
             case CLONED -> group.join(group.cloneOf(replica), false);
             case RENAMED -> joinFromAnotherGroup(replica);
@@ -242,6 +266,59 @@ final class LifecycleRun {
         group.restartAll(next);
     }
 
+    /** All replicas crash, and one is damaged. It is elected first, unless it needs another replica for its repair. */
+    private void crashAll() throws Exception {
+        List<StoreReplica> others = new ArrayList<>(group.slaves());
+        others.add(group.master());
+        StoreReplica victim = others.remove(random.nextInt(others.size()));
+        StoreDamage damage = StoreDamage.draw(victim.folder(), random);
+        if (damage.item() == BrokerState.TIMER_WHEEL) {
+            victim.services().ifPresent(StoreServices::flushWheel);
+        }
+        StoreReplica next = damage.needsMaster() && !others.isEmpty() ? others.get(0) : victim;
+        history.add("crash all, elect " + next.id());
+        group.killAll();
+        for (StoreReplica replica : group.slaves()) {
+            backUp(replica);
+        }
+        if (next.equals(victim)) {
+            if (!damage.needsMaster()) {
+                assertEquals(List.of(), inflict(damage, victim));
+            }
+            group.startAll(victim);
+        } else {
+            group.stop(victim);
+            group.startAll(next);
+            joinDamaged(victim, damage);
+        }
+    }
+
+    /** Only a replica without its epochs may ask the operator for a rebuild. */
+    private void joinDamaged(StoreReplica replica, StoreDamage damage) throws Exception {
+        List<String> problems = inflict(damage, replica);
+        if (problems.isEmpty()) {
+            group.join(replica, true);
+            problems = group.awaitLogOrProblem(replica).stream().toList();
+        }
+        if (!problems.isEmpty()) {
+            assertTrue(
+                    damage.item() == BrokerState.EPOCHS && problems.get(0).contains("rebuild-replica"),
+                    problems.get(0));
+            history.add("rebuild " + replica.id());
+            group.stop(replica);
+            UtilAll.deleteFile(replica.folder().toFile());
+            group.join(replica, false);
+        }
+    }
+
+    /** Returns the reasons for which the broker would not start. */
+    private List<String> inflict(StoreDamage damage, StoreReplica replica) throws IOException {
+        String part = damage.apply(
+                replica.folder(), Optional.ofNullable(backups.get(replica)).map(StoreReplica::folder));
+        history.add(damage.item() + " " + damage.fault() + " on " + replica.id() + ": " + part);
+        return replica.repairFiles();
+    }
+
     /** The master dies right after it has deleted a topic, or has acknowledged the first messages of the topic's next life. */
     private void failOver() throws Exception {
         if (group.slaves().isEmpty()) {
@@ -269,7 +346,9 @@ final class LifecycleRun {
             default -> send(pick(TOPICS));
         }
         StoreReplica next = pick(group.slaves());
-        Optional<QueueId> unreplicated = Optional.of(pickQueue(topic)).filter(any -> random.nextBoolean());
+        Optional<QueueId> unreplicated = Optional.of(
+                        pick(List.of(pickQueue(topic), pickQueue(topic), StoreServices.TIMED, StoreServices.HALF)))
+                .filter(any -> random.nextBoolean());
         history.add("failover to " + next.id()
                 + unreplicated.map(queue -> ", losing a message of " + queue).orElse(""));
         away.add(group.failOver(next, unreplicated));

@@ -1,18 +1,22 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.spi.MasterRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Records the broker's steps of a role switch, each with the store's role at that moment, and fails one on request. */
 final class RecordingBroker implements StoreRoleSwitch.Broker {
     private final DefaultMessageStore store;
+    private final Supplier<Optional<ServicePositions>> positions;
     private final List<String> steps = new ArrayList<>();
     private Optional<String> failing = Optional.empty();
 
-    RecordingBroker(DefaultMessageStore store) {
+    RecordingBroker(DefaultMessageStore store, Supplier<Optional<ServicePositions>> positions) {
+        this.positions = positions;
         this.store = store;
     }
 
@@ -30,6 +34,7 @@ final class RecordingBroker implements StoreRoleSwitch.Broker {
     @Override
     public void stopWriting() {
         step("stop writing");
+        positions.get().ifPresent(ServicePositions::follow);
     }
 
     @Override
@@ -40,6 +45,7 @@ final class RecordingBroker implements StoreRoleSwitch.Broker {
     @Override
     public void prepareMasterServices() {
         step("prepare services");
+        positions.get().ifPresent(ServicePositions::lead);
     }
 
     @Override

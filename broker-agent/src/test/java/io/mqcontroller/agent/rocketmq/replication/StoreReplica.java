@@ -13,6 +13,10 @@ import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.store.Finding;
+import io.mqcontroller.agent.store.StoreCheck;
+import io.mqcontroller.agent.store.StoreRepair;
+import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -26,6 +30,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +69,8 @@ public final class StoreReplica implements AutoCloseable {
     private ConfirmedHaService replication;
     private StoreRoleSwitch roles;
     private RecordingBroker broker;
+    private Optional<StoreServices> services = Optional.empty();
+    private long checkedUntil;
     private final StoreQueueHost host;
     private Consumer<AgentStoreConfig> settings = config -> {};
 
@@ -101,6 +108,11 @@ public final class StoreReplica implements AutoCloseable {
     /** The broker metadata, which outlives a restart. */
     StoreQueueHost host() {
         return host;
+    }
+
+    /** Present while a store with {@code timerWheelEnable} is open. */
+    Optional<StoreServices> services() {
+        return services;
     }
 
     ReplicatedQueues queues() {
@@ -141,7 +153,7 @@ public final class StoreReplica implements AutoCloseable {
         config.setEnableBuildConsumeQueueConcurrently(true);
         config.setStorePathRootDir(folder.toString());
         config.setStorePathCommitLog(folder.resolve("commitlog").toString());
-        config.setStorePathEpochFile(folder.resolve("epochs").toString());
+        config.setStorePathEpochFile(folder.resolve("epochFileCheckpoint").toString());
         config.setMappedFileSizeCommitLog(FILE_BYTES);
         config.setMappedFileSizeConsumeQueue(20 * 1_000);
         config.setMaxHashSlotNum(100);
@@ -181,10 +193,14 @@ public final class StoreReplica implements AutoCloseable {
             store.getDispatcherList().remove(queues);
             store.getDispatcherList().addLast(queues);
         }
-        broker = new RecordingBroker(store);
+        broker = new RecordingBroker(store, () -> services.map(StoreServices::positions));
         roles = new StoreRoleSwitch(store, replication, broker);
         assertTrue(store.load());
+        if (config.isTimerWheelEnable()) {
+            services = Optional.of(new StoreServices(store, folder, checkedUntil));
+        }
         store.start();
+        services.ifPresent(StoreServices::start);
         host.serve(store);
         replication.setLocalBrokerId(id);
         replication.setSyncStateSet(Set.of(id));
@@ -196,11 +212,40 @@ public final class StoreReplica implements AutoCloseable {
         if (store != null) {
             host.master = null;
             host.serve(null);
+            checkedUntil = services.map(StoreServices::checkedUntil).orElse(0L);
+            services.ifPresent(StoreServices::close);
+            services = Optional.empty();
             // RocketMQ sleeps for 3 s before it closes anything, and continues when that sleep is interrupted.
             Thread.currentThread().interrupt();
             store.shutdown();
             store = null;
         }
+    }
+
+    /** Closes the store, and undoes what only a graceful stop records. */
+    void kill() throws IOException {
+        Map<Path, byte[]> before = new HashMap<>(Map.of(folder.resolve("abort"), new byte[0]));
+        for (String name : List.of("queueCheckpoint", "checkpoint")) {
+            before.put(folder.resolve(name), Files.readAllBytes(folder.resolve(name)));
+        }
+        close();
+        for (Map.Entry<Path, byte[]> file : before.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
+    }
+
+    /** Checks and repairs the closed store as the launcher does. Returns the reasons for which a broker would not start. */
+    List<String> repairFiles() throws IOException {
+        AgentStoreConfig config = new AgentStoreConfig();
+        config.setStorePathRootDir(folder.toString());
+        config.setMappedFileSizeCommitLog(FILE_BYTES);
+        settings.accept(config);
+        List<Finding> findings = StoreCheck.findings(StoreFiles.of(MixAll.object2Properties(config)));
+        StoreRepair.repair(findings);
+        return findings.stream()
+                .filter(finding -> finding.remedy() == Finding.Remedy.REFUSE)
+                .map(Finding::toString)
+                .toList();
     }
 
     /** Takes messages as it is, master or a broker that has never heard of a controller. */
@@ -407,19 +452,7 @@ public final class StoreReplica implements AutoCloseable {
     /** Gives this replica, which is closed, a copy of another one's files, which is closed too. */
     void copyOf(StoreReplica other) throws IOException {
         host.copyOf(other.host);
-        if (!Files.exists(other.folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(other.folder)) {
-            for (Path file : files.toList()) {
-                Path copy = folder.resolve(other.folder.relativize(file));
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-            }
-        }
+        StoreDamage.copy(other.folder, folder);
     }
 
     /** Restarts as after a power cut, before which this part of the log had not reached the disk. */

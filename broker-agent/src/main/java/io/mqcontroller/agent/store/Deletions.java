@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps the latest deletion of each topic, consumer group and consume queue, which tells a deleted one from one that a damaged replica
- * lacks. The owner of a table calls {@link #record} and {@link #revoke}; slaves get all records with the states of the master's queues.
+ * Keeps the latest deletion of each consume queue, which tells a deleted queue from one that a damaged replica lacks. Slaves get the
+ * records with the states of the master's queues.
  *
  * <p>A change survives a kill on return, and a power cut after {@link #sync}. For any thread; lookups do not block.
  */
@@ -68,11 +68,9 @@ public final class Deletions {
         putAll(List.of(new Deletion(subject, logEnd.getAsLong())));
     }
 
-    /** Withdraws the record, if any, of a topic or group that exists again. The records of a topic's queues stay. */
+    /** Withdraws the record of a deletion that was undone. */
     public void revoke(Subject subject) {
-        if (isDeleted(subject)) {
-            putAll(List.of(new Deletion(subject, Deletion.NONE)));
-        }
+        putAll(List.of(new Deletion(subject, Deletion.NONE)));
     }
 
     public boolean isDeleted(Subject subject) {

@@ -38,15 +38,15 @@ final class LackingQueues implements PutMessageHook {
     }
 
     void onReport(long slaveId, Map<QueueId, Long> positions) {
-        Report before = reports.get(slaveId);
+
         if (positions.isEmpty()) {
             reports.remove(slaveId);
         } else {
-            boolean continues =
-                    before != null && !Collections.disjoint(before.positions().keySet(), positions.keySet());
-            reports.put(
-                    slaveId,
-                    new Report(positions, before != null && continues ? before.sinceNanos() : nanoTime.getAsLong()));
+            long sinceNanos = Optional.ofNullable(reports.get(slaveId))
+                    .filter(before -> !Collections.disjoint(before.positions().keySet(), positions.keySet()))
+                    .map(Report::sinceNanos)
+                    .orElse(nanoTime.getAsLong());
+            reports.put(slaveId, new Report(positions, sinceNanos));
         }
     }
 

@@ -54,13 +54,8 @@ final class MasterDeletions {
         List<Deletion> followed = new ArrayList<>();
         for (Deletion deletion : waiting.values()) {
             Deletion.Subject subject = deletion.subject();
-            QueueId id = new QueueId(subject.name(), subject.number());
-            if (deletion.position() > dispatched) {
-                continue;
-            }
-            if (subject.kind() != Deletion.Kind.QUEUE) {
-                followed.add(deletion);
-            } else if (!queues.state(id).beginsBefore(deletion.position())) {
+            QueueId id = new QueueId(subject.topic(), subject.number());
+            if (deletion.position() <= dispatched && !queues.state(id).beginsBefore(deletion.position())) {
                 followed.add(new Deletion(subject, deletedBefore(id)));
             }
         }

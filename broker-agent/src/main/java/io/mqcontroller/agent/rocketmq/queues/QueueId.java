@@ -13,7 +13,7 @@ public record QueueId(String topic, int number) {
     }
 
     Deletion.Subject subject() {
-        return new Deletion.Subject(Deletion.Kind.QUEUE, topic, number);
+        return new Deletion.Subject(topic, number);
     }
 
     static QueueId read(DataInput in) throws IOException {

@@ -85,7 +85,7 @@ final class RemovalGuard {
                 .findFirst()
                 .map(queue -> queue.getKey()
                         + " has messages that the master lacks, and no deletion is recorded; if the topic was"
-                        + " deleted, delete it again or send to that queue; otherwise stop the master");
+                        + " deleted and created again, send a message to that queue; otherwise stop the master");
     }
 
     /** False for a corrupt entry. */

@@ -99,11 +99,6 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         }
     }
 
-    /** The store's records, including those of topics and groups. */
-    public Deletions deletions() {
-        return deletions;
-    }
-
     /** Rebuilds damaged queues from the commit log. To be called when the dispatcher runs, and before the store has a role. */
     public void start() {
         // After RocketMQ's hooks, which give a delayed message another queue.

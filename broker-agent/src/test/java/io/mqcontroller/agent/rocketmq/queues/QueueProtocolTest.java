@@ -58,7 +58,7 @@ class QueueProtocolTest {
         QueueProtocol.States response = new QueueProtocol.States(
                 1, 2, 3, 4, new QueueChanges.Page(cursor, true, Map.of()), Optional.of(deletions));
         assertBytes(
-                longs(1, 2, 3, 4, 5, 6) + "01" + "00000000" + "01" + longs(7) + "01" + longs(8) + "00000001" + "02"
+                longs(1, 2, 3, 4, 5, 6) + "01" + "00000000" + "01" + longs(7) + "01" + longs(8) + "00000001"
                         + QUEUE_BYTES + longs(9),
                 response,
                 response::write,

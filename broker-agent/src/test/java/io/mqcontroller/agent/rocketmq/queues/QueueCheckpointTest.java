@@ -1,0 +1,39 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QueueCheckpointTest {
+    @Test
+    void formatOneIsRead(@TempDir Path store) throws IOException {
+        Path file = Files.write(
+                store.resolve("queueCheckpoint"),
+                HexFormat.of()
+                        .parseHex("00000045" + "24ba7fbb" + "01" + "000000000000000100000000000000020000000000000003"
+                                + "00000001" + "00017400000001" + "00"
+                                + "0000000000000004000000000000000500000000000000060000000000000007"));
+
+        assertEquals(
+                Optional.of(
+                        new QueueCheckpoint(1, 2, 3, Map.of(new QueueId("t", 1), new QueueState(false, 4, 5, 6, 7)))),
+                QueueCheckpoint.read(file));
+    }
+
+    @Test
+    void muchLaterMessagesOutdateTheCheckpointOfAKilledBroker() {
+        QueueCheckpoint checkpoint = new QueueCheckpoint(100, 0, QueueCheckpoint.OPEN, Map.of());
+
+        assertFalse(checkpoint.isOutdated(200, QueueCheckpoint.MAX_AGE_MS));
+        assertTrue(checkpoint.isOutdated(200, QueueCheckpoint.MAX_AGE_MS + 1));
+    }
+}

@@ -84,6 +84,7 @@ class LayersTest {
         List<String> layers = Stream.of(
                         "",
                         ".resend",
+                        ".consumers",
                         ".forwarding",
                         ".fencing",
                         ".replication",

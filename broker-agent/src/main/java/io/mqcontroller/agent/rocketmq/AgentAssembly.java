@@ -7,6 +7,7 @@ import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
@@ -83,6 +84,7 @@ final class AgentAssembly {
     private final HeldWrites held;
     private final BrokerTables tables;
     private final StoreRoleSwitch roles;
+    private final ConsumerRewind consumers;
     private final StoreHealth health;
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
@@ -131,10 +133,11 @@ final class AgentAssembly {
         replication.afterTruncation(positions::onTruncation);
         replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
+        consumers = new ConsumerRewind(broker, System::nanoTime);
         roles = new StoreRoleSwitch(
                 store,
                 replication,
-                new BrokerRoleSteps(broker, writes, services, tables, virtualIp, routes, smallFiles));
+                new BrokerRoleSteps(broker, writes, services, tables, virtualIp, routes, consumers, smallFiles));
         health = StoreHealth.of(store);
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
@@ -257,6 +260,8 @@ final class AgentAssembly {
 
     /** Needs RocketMQ's own processors to be registered. */
     void registerProcessors() {
+        consumers.serveAt(broker.getRemotingServer());
+        consumers.serveAt(broker.getFastRemotingServer());
         RequestRouting routing = new RequestRouting(broker, tables);
         routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
         routing.serveResends(writes);

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
@@ -18,6 +19,7 @@ record BrokerRoleSteps(
         BrokerTables tables,
         VirtualIp virtualIp,
         RouteHandover routes,
+        ConsumerRewind consumers,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
     /** How long the broker's own writes may take to end: they are not counted, but no new ones begin. */
@@ -28,6 +30,7 @@ record BrokerRoleSteps(
         services.stop();
         writes.awaitNoneOrThrow();
         Thread.sleep(OWN_WRITES_END_WITHIN_MS);
+        consumers.onDemotion();
     }
 
     @Override
@@ -37,6 +40,7 @@ record BrokerRoleSteps(
 
     @Override
     public void prepareMasterServices() {
+        consumers.onPromotion();
         services.prepare();
     }
 

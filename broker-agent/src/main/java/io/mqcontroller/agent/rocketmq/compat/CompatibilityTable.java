@@ -323,6 +323,8 @@ public final class CompatibilityTable {
             constant(SYSTEM_RESPONSES, "SYSTEM_BUSY", ResponseCode.SYSTEM_BUSY),
             constant(SYSTEM_RESPONSES, "REQUEST_CODE_NOT_SUPPORTED", ResponseCode.REQUEST_CODE_NOT_SUPPORTED),
             constant(RESPONSES, "NO_PERMISSION", ResponseCode.NO_PERMISSION),
+            constant(RESPONSES, "PULL_OFFSET_MOVED", ResponseCode.PULL_OFFSET_MOVED),
+            constant(RESPONSES, "PULL_RETRY_IMMEDIATELY", ResponseCode.PULL_RETRY_IMMEDIATELY),
             constant(RESPONSES, "TOPIC_NOT_EXIST", ResponseCode.TOPIC_NOT_EXIST),
             constant(RESPONSES, "SERVICE_NOT_AVAILABLE", ResponseCode.SERVICE_NOT_AVAILABLE),
             constant(RESPONSES, "SLAVE_NOT_AVAILABLE", ResponseCode.SLAVE_NOT_AVAILABLE),

@@ -1,0 +1,133 @@
+package io.mqcontroller.agent.rocketmq.consumers;
+
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind.Lookup;
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind.Reader;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.sysflag.PullSysFlag;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
+import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
+
+/** Applies the {@link ConsumerRewind} to pulls and offset commits before RocketMQ serves them. */
+record RewindingProcessor(NettyRequestProcessor stock, ConsumerRewind rewind, BrokerController broker)
+        implements NettyRequestProcessor {
+    static final List<Integer> CODES = List.of(
+            RequestCode.PULL_MESSAGE,
+            RequestCode.LITE_PULL_MESSAGE,
+            RequestCode.UPDATE_CONSUMER_OFFSET,
+            RequestCode.GET_MAX_OFFSET,
+            RequestCode.SEARCH_OFFSET_BY_TIMESTAMP);
+
+    private static final String COMMIT_OFFSET = "commitOffset";
+
+    @Override
+    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
+        Optional<RemotingCommand> redirect = rewind.isWatching() && request.getExtFields() != null
+                ? check(ctx.channel(), request)
+                : Optional.empty();
+        return redirect.isPresent() ? redirect.get() : stock.processRequest(ctx, request);
+    }
+
+    private Optional<RemotingCommand> check(Channel channel, RemotingCommand request) {
+        Lookup lookup = new Lookup(channel.id(), text(request, "topic"), (int) number(request, "queueId"));
+        if (request.getCode() == RequestCode.GET_MAX_OFFSET
+                || request.getCode() == RequestCode.SEARCH_OFFSET_BY_TIMESTAMP) {
+            rewind.onLookup(lookup);
+            return Optional.empty();
+        }
+        String group = text(request, "consumerGroup");
+        ConsumerGroupInfo online = broker.getConsumerManager().getConsumerGroupInfo(group);
+        ClientChannelInfo client = online != null && online.getMessageModel() == MessageModel.BROADCASTING
+                ? online.findChannel(channel)
+                : null;
+        Reader reader = new Reader(group, client == null ? "" : client.getClientId(), lookup.topic(), lookup.queue());
+        if (request.getCode() != RequestCode.UPDATE_CONSUMER_OFFSET) {
+            return rewind.positionOf(reader)
+                    .flatMap(position -> checkPull(request, reader, position, rewind.hasSeen(lookup)));
+        }
+        // A tool that sets the offset of a stopped group waits for the response.
+        if ((online != null || request.isOnewayRPC()) && !rewind.hasSeen(lookup)) {
+            rewind.positionOf(reader).ifPresent(position -> checkCommit(request, reader, position));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RemotingCommand> checkPull(
+            RemotingCommand request, Reader reader, ConsumerPosition position, boolean lookedUp) {
+        long offset = number(request, "queueOffset");
+        int flags = (int) number(request, "sysFlag");
+        if (offset < 0 || flags < 0 || !text(request, "liteTopic").isEmpty()) {
+            return Optional.empty();
+        }
+        // Push and lite pull consumers wait for messages. A pull that does not is a read at an explicit offset.
+        if (lookedUp || !PullSysFlag.hasSuspendFlag(flags)) {
+            position.onSeek(offset);
+        }
+        boolean commits = PullSysFlag.hasCommitOffsetFlag(flags);
+        long committed = rewind.committed(reader);
+        if (position.acceptsPull(offset, committed)) {
+            if (commits) {
+                checkCommit(request, reader, position);
+            }
+            return Optional.empty();
+        }
+        long safe = position.safeOffset(committed);
+        ConsumerRewind.report(reader, offset, safe);
+        // Only this response lowers a push consumer's own offset. It also drops its buffer, so all before must be
+        // processed.
+        if (commits && number(request, COMMIT_OFFSET) > safe) {
+            rewind.commit(reader, safe);
+            return Optional.of(redirect(ResponseCode.PULL_OFFSET_MOVED, reader, safe));
+        }
+        return Optional.of(redirect(ResponseCode.PULL_RETRY_IMMEDIATELY, reader, safe));
+    }
+
+    private void checkCommit(RemotingCommand request, Reader reader, ConsumerPosition position) {
+        long committed = rewind.committed(reader);
+        if (!position.acceptsCommit(number(request, COMMIT_OFFSET), committed)) {
+            request.addExtField(COMMIT_OFFSET, Long.toString(position.safeOffset(committed)));
+        }
+    }
+
+    private RemotingCommand redirect(int code, Reader reader, long offset) {
+        RemotingCommand response = RemotingCommand.createResponseCommand(
+                code,
+                "the messages from offset " + offset + " on were replaced in a failover",
+                PullMessageResponseHeader.class);
+        PullMessageResponseHeader header = (PullMessageResponseHeader) response.readCustomHeader();
+        header.setNextBeginOffset(offset);
+        header.setMinOffset(rewind.beginOf(reader));
+        header.setMaxOffset(rewind.endOf(reader));
+        header.setSuggestWhichBrokerId(MixAll.MASTER_ID);
+        return response;
+    }
+
+    private static String text(RemotingCommand request, String field) {
+        return Objects.requireNonNullElse(request.getExtFields().get(field), "");
+    }
+
+    /** Negative for a malformed field, which RocketMQ then rejects itself. */
+    private static long number(RemotingCommand request, String field) {
+        try {
+            return Long.parseLong(text(request, field));
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
+
+    @Override
+    public boolean rejectRequest() {
+        return stock.rejectRequest();
+    }
+}

@@ -1,0 +1,170 @@
+package io.mqcontroller.agent.rocketmq.consumers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.sysflag.PullSysFlag;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests consumers that have read up to offset 30 of a queue that ends at 10 on the new master. */
+@Tag("stores")
+class ConsumerRewindTest extends StoreScenario {
+    private final AtomicLong nanos = new AtomicLong();
+    private final ChannelHandlerContext client =
+            new EmbeddedChannel(new ChannelInboundHandlerAdapter()).pipeline().firstContext();
+    private StoreReplica master;
+    private BrokerController broker;
+    private ConsumerRewind rewind;
+
+    /** Responds with the request as it has arrived. */
+    private static final class Echo implements NettyRequestProcessor {
+        @Override
+        public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+            return request;
+        }
+
+        @Override
+        public boolean rejectRequest() {
+            return false;
+        }
+    }
+
+    @BeforeEach
+    void open() throws Exception {
+        master = new StoreReplica(folder.resolve("1"), 1, replicas).open();
+        master.write("replicated", 10);
+        master.lead(2, Set.of(1L));
+        broker = UnstartedBroker.in(folder.resolve("tables"));
+        broker.setMessageStore(master.store());
+        broker.getTopicConfigManager().getTopicConfigTable().put("t", new TopicConfig("t", 1, 1));
+        rewind = new ConsumerRewind(broker, nanos::get);
+    }
+
+    @AfterEach
+    void stop() {
+        UnstartedBroker.stop(broker);
+    }
+
+    @ParameterizedTest(name = "after {0} new messages")
+    @ValueSource(ints = {5, 100})
+    void aPushConsumerContinuesWithTheFirstNewMessage(int written) throws Exception {
+        promoteAndWrite(written);
+
+        assertEquals(10, commit(30));
+        assertRedirected(ResponseCode.PULL_OFFSET_MOVED, pull(30, 30));
+        assertRedirected(ResponseCode.PULL_OFFSET_MOVED, pull(30, 30));
+        // With unprocessed messages in its buffer.
+        assertRedirected(ResponseCode.PULL_RETRY_IMMEDIATELY, pull(30, 7));
+        assertServed(pull(10, 10));
+        assertServed(pull(15, 10));
+        assertEquals(15, commit(15));
+    }
+
+    @Test
+    void aLitePullConsumersStaleCommitIsIgnoredAlthoughItHasPrefetchedFurther() throws Exception {
+        promoteAndWrite(100);
+
+        assertRedirected(ResponseCode.PULL_RETRY_IMMEDIATELY, pull(30, 0));
+        assertServed(pull(10, 0));
+        assertEquals(10, commit(25));
+        assertServed(pull(110, 0));
+        assertEquals(10, commit(30));
+        assertEquals(20, commit(20));
+        assertEquals(30, commit(30));
+    }
+
+    @Test
+    void replicatedOffsetsBeyondTheEndAreMovedBack() {
+        ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
+        offsets.commitOffset("", "ahead", "t", 0, 30);
+        offsets.commitOffset("", "behind", "t", 0, 4);
+
+        promoteAndWrite(100);
+
+        assertEquals(10, offsets.queryOffset("ahead", "t", 0));
+        assertEquals(4, offsets.queryOffset("behind", "t", 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"seek", "reset", "much later", "all-ack"})
+    void aChosenPositionIsLeftAlone(String how) throws Exception {
+        master.store().getMessageStoreConfig().setAllAckInSyncStateSet(how.equals("all-ack"));
+        promoteAndWrite(100);
+        if (how.equals("seek")) {
+            serve(RequestCode.GET_MAX_OFFSET, Map.of());
+        } else if (how.equals("reset")) {
+            broker.getConsumerOffsetManager().commitOffset("", "g", "t", 0, 30);
+        } else if (how.equals("much later")) {
+            nanos.set(TimeUnit.HOURS.toNanos(1));
+        }
+
+        assertServed(pull(30, 0));
+        assertEquals(40, commit(40));
+    }
+
+    private void promoteAndWrite(int messages) {
+        rewind.onPromotion();
+        master.write("new", messages);
+        master.awaitAllReadable();
+    }
+
+    private RemotingCommand pull(long offset, long commit) throws Exception {
+        return serve(
+                RequestCode.PULL_MESSAGE,
+                Map.of(
+                        "queueOffset",
+                        offset,
+                        "commitOffset",
+                        commit,
+                        "sysFlag",
+                        PullSysFlag.buildSysFlag(commit > 0, true, true, false)));
+    }
+
+    private long commit(long offset) throws Exception {
+        return Long.parseLong(serve(RequestCode.UPDATE_CONSUMER_OFFSET, Map.of("commitOffset", offset))
+                .getExtFields()
+                .getOrDefault("commitOffset", ""));
+    }
+
+    private RemotingCommand serve(int code, Map<String, Number> fields) throws Exception {
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        Map.of("topic", "t", "queueId", "0", "consumerGroup", "g").forEach(request::addExtField);
+        fields.forEach((name, value) -> request.addExtField(name, value.toString()));
+        if (code == RequestCode.UPDATE_CONSUMER_OFFSET) {
+            request.markOnewayRPC();
+        }
+        return new RewindingProcessor(new Echo(), rewind, broker).processRequest(client, request);
+    }
+
+    private static void assertServed(RemotingCommand result) {
+        assertFalse(result.isResponseType(), result::toString);
+    }
+
+    private static void assertRedirected(int code, RemotingCommand response) {
+        assertEquals(code, response.getCode());
+        assertEquals(10, ((PullMessageResponseHeader) response.readCustomHeader()).getNextBeginOffset());
+    }
+}

@@ -137,7 +137,8 @@ final class AgentAssembly {
         roles = new StoreRoleSwitch(
                 store,
                 replication,
-                new BrokerRoleSteps(broker, writes, services, tables, virtualIp, routes, consumers, smallFiles));
+                new BrokerRoleSteps(
+                        broker, writes, services, tables, virtualIp, routes, consumers, replication, smallFiles));
         health = StoreHealth.of(store);
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);

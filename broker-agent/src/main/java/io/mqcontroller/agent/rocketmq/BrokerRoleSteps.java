@@ -4,6 +4,7 @@ import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -20,6 +21,7 @@ record BrokerRoleSteps(
         VirtualIp virtualIp,
         RouteHandover routes,
         ConsumerRewind consumers,
+        ConfirmedHaService replication,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
     /** How long the broker's own writes may take to end: they are not counted, but no new ones begin. */
@@ -35,7 +37,9 @@ record BrokerRoleSteps(
 
     @Override
     public void replicateMetadataFrom(Optional<String> masterAddress) {
-        tables.follow(masterAddress.orElse(null));
+        tables.follow(
+                masterAddress.orElse(null),
+                start -> replication.whenMasterIsAccepted(masterAddress.orElseThrow(), start));
     }
 
     @Override

@@ -131,7 +131,7 @@ public final class LogAlignment {
         if (keep == 0 && end > 0 && !proven && isFromBefore(myEpochs, mine.begin(), theirs.starts())) {
             throw new ImpossibleException(
                     "it has messages from before there were controllers, and its master was started without any."
-                            + " To keep them, stop the master and elect this replica; to continue without them, see"
+                            + " To keep them, stop the master and elect this replica with --unclean; to continue without them, see"
                             + " the runbook rebuild-replica");
         }
         List<Start> epochs =

@@ -182,6 +182,14 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return authentication.problem().or(preparation::problem);
     }
 
+    /**
+     * Runs the action now, or after the next alignment if the log is older than controller mode. Such a log rejects a master that
+     * began empty, whose metadata must then not replace the topics and offsets of these messages.
+     */
+    public void whenMasterIsAccepted(String masterAddress, Runnable action) {
+        preparation.whenMasterIsAccepted(masterAddress, action);
+    }
+
     boolean isAlignedWith(String masterAddress) {
         return preparation.isAlignedWith(masterAddress);
     }

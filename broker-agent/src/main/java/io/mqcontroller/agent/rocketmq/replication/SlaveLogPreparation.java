@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +67,9 @@ public final class SlaveLogPreparation {
 
     /** What was saved last and is not truncated yet: a truncation that fails is repeated, but not the copy. */
     private Optional<ByteRange> savedTail = Optional.empty();
+
+    /** What waits for the alignment with the master at this address; at most one entry. */
+    private final Map<String, Runnable> deferred = new ConcurrentHashMap<>();
 
     private String master;
     private boolean alignedBefore;
@@ -116,7 +121,7 @@ public final class SlaveLogPreparation {
             }
             carryOut(plan.get());
             alignedBefore = true;
-            alignedWith = masterAddress;
+            onAligned(masterAddress);
             problem = "";
             complaint = "";
             return true;
@@ -154,12 +159,30 @@ public final class SlaveLogPreparation {
         Instant now = Instant.now();
         silentSince = silentSince.or(() -> Optional.of(now));
         boolean silentForLong = silentSince.get().plus(SILENCE).isBefore(now);
-        boolean byEpochs =
-                silentForLong && (log.end() == 0 || !LogAlignment.isOld(starts(epochs.getAllEntries()), log.begin()));
+        boolean byEpochs = silentForLong && !holdsOldMessages();
         if (byEpochs) {
-            alignedWith = master;
+            onAligned(master);
         }
         return byEpochs;
+    }
+
+    /** See {@link ConfirmedHaService#whenMasterIsAccepted}. */
+    void whenMasterIsAccepted(String masterAddress, Runnable action) {
+        deferred.clear();
+        if (holdsOldMessages()) {
+            deferred.put(masterAddress, action);
+        } else {
+            action.run();
+        }
+    }
+
+    private void onAligned(String masterAddress) {
+        alignedWith = masterAddress;
+        Optional.ofNullable(deferred.remove(masterAddress)).ifPresent(Runnable::run);
+    }
+
+    private boolean holdsOldMessages() {
+        return log.end() > 0 && LogAlignment.isOld(starts(epochs.getAllEntries()), log.begin());
     }
 
     private void plan(String masterAddress) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -119,8 +120,12 @@ public final class BrokerTables {
                 tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet()));
     }
 
-    /** Copies the tables from this master from now on, and from no other broker; null: this broker is the master. */
-    public synchronized void follow(String masterAddress) {
+    /**
+     * Copies the tables from this master from now on, and from no other broker; null: this broker is the master.
+     *
+     * @param starter decides when the copying begins
+     */
+    public synchronized void follow(String masterAddress, Executor starter) {
         if (copy != null) {
             copy.end();
         }
@@ -133,7 +138,7 @@ public final class BrokerTables {
             offsets.resets().activate();
         } else {
             offsets.resets().hold();
-            copy.start();
+            starter.execute(copy::start);
         }
     }
 

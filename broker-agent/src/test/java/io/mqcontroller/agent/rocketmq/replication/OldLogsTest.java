@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.rocketmq.store.PutMessageStatus;
@@ -217,5 +219,26 @@ class OldLogsTest extends StoreScenario {
         slave.awaitAllOf(master);
         slave.assertSameAs(master);
         assertFalse(Files.exists(folder.resolve("2/cut-off")), "nothing was cut off");
+    }
+
+    @Test
+    void metadataIsReplicatedOnlyFromAMasterThatTheLogAccepts() throws Exception {
+        StoreReplica empty = new StoreReplica(folder.resolve("3"), 3, replicas).open();
+        empty.lead(1, Set.of(3L));
+        empty.write("new", 10);
+        List<String> accepted = new CopyOnWriteArrayList<>();
+        slave.replication().whenMasterIsAccepted("replica-3", () -> accepted.add("empty"));
+        slave.follow(empty, 1);
+        StoreReplica.within("it names the cause").until(() -> {
+            slave.roles().connectNow();
+            return slave.replication().logProblem().orElse("").contains("started without any");
+        });
+
+        master.lead(2, Set.of(1L));
+        slave.replication().whenMasterIsAccepted("replica-1", () -> accepted.add("old"));
+        slave.follow(master, 2);
+        slave.awaitAllOf(master);
+
+        assertEquals(List.of("old"), accepted);
     }
 }

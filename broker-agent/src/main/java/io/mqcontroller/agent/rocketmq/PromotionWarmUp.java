@@ -17,8 +17,6 @@ record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLo
         try {
             ownLog.leads();
             client.getAllDelayOffset(ownAddress);
-            client.getAllTopicConfig(ownAddress);
-            client.getAllSubscriptionGroupConfig(ownAddress);
             ownLog.epochs();
         } catch (Exception e) {
             new BrokerLog().info("the warm-up ended early, so the first promotion may be slower: " + e);

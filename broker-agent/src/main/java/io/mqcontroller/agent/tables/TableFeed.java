@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class TableFeed {
-    /** Longer than the removal of a hung slave takes, and shorter than the 5 s that RocketMQ's admin client waits. */
+    /** Bounds the wait of a client that needs a change to be replicated. */
     public static final long CONFIRM_WITHIN_MS = 4_000;
 
     private static final long POLL_MS = 1_000;
@@ -100,8 +100,8 @@ public final class TableFeed {
     }
 
     /** Completes when the table as it is now is on this broker's disk. */
-    public CompletableFuture<Void> stored() {
-        CompletableFuture<Void> done = limited();
+    public CompletableFuture<Void> stored(long withinMs) {
+        CompletableFuture<Void> done = limited(withinMs);
         return submit(done, () -> {
             recordAll(true);
             publish();
@@ -110,18 +110,19 @@ public final class TableFeed {
     }
 
     /** Completes when the in-sync slaves have the table as it is now. */
-    public CompletableFuture<Void> replicated() {
-        return replicatedAfter(() -> recordAll(true));
+    public CompletableFuture<Void> replicated(long withinMs) {
+        return replicatedAfter(withinMs, () -> recordAll(true));
     }
 
     /** Completes when the in-sync slaves have these entries as they are now. */
     public CompletableFuture<Void> replicated(Collection<String> keys) {
         return replicatedAfter(
+                CONFIRM_WITHIN_MS,
                 () -> keys.forEach(key -> replica.record(key, context.epoch().getAsLong())));
     }
 
-    private CompletableFuture<Void> replicatedAfter(Runnable record) {
-        CompletableFuture<Void> done = limited();
+    private CompletableFuture<Void> replicatedAfter(long withinMs, Runnable record) {
+        CompletableFuture<Void> done = limited(withinMs);
         return submit(done, () -> {
             record.run();
             publish();
@@ -237,8 +238,8 @@ public final class TableFeed {
         poll.response().complete(replica.page(history, poll.request()));
     }
 
-    private static CompletableFuture<Void> limited() {
-        return new CompletableFuture<Void>().orTimeout(CONFIRM_WITHIN_MS, TimeUnit.MILLISECONDS);
+    private static CompletableFuture<Void> limited(long withinMs) {
+        return new CompletableFuture<Void>().orTimeout(withinMs, TimeUnit.MILLISECONDS);
     }
 
     private <T> CompletableFuture<T> submit(CompletableFuture<T> result, Step step) {

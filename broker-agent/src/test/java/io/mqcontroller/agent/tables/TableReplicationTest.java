@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class TableReplicationTest {
+    private static final long PATIENCE_MS = 60_000;
+
     private final Path directory;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Set<Long> members = ConcurrentHashMap.newKeySet();
@@ -78,7 +80,7 @@ class TableReplicationTest {
 
         /** Returns how many entries were sent. */
         int follow(TableFeed master) throws IOException {
-            master.stored().join();
+            master.stored(PATIENCE_MS).join();
             int sent = 0;
             for (int round = 0; round < 100; round++) {
                 EntryProtocol.Page page = request(master);
@@ -173,10 +175,10 @@ class TableReplicationTest {
         c.follow(master);
         members.addAll(Set.of(1L, 2L, 3L));
         a.put("k", "v");
-        CompletableFuture<Void> confirmed = master.replicated();
+        CompletableFuture<Void> confirmed = master.replicated(PATIENCE_MS);
         b.follow(master);
         c.request(master);
-        master.stored().join();
+        master.stored(PATIENCE_MS).join();
         assertFalse(confirmed.isDone());
         c.follow(master);
         confirmed.join();
@@ -211,8 +213,8 @@ class TableReplicationTest {
         members.add(2L);
         a.put("new", "v");
         a.remove("kept");
-        CompletableFuture<Void> confirmed = first.replicated();
-        first.stored().join();
+        CompletableFuture<Void> confirmed = first.replicated(PATIENCE_MS);
+        first.stored(PATIENCE_MS).join();
         first.end();
         assertEquals(
                 "this broker is no longer master",
@@ -270,7 +272,7 @@ class TableReplicationTest {
         a.put("early", "v");
         b.follow(first);
         a.remove("early");
-        first.stored().join();
+        first.stored(PATIENCE_MS).join();
         first.end();
         IntStream.range(0, entries).forEach(i -> a.put("k" + i, "v"));
         a.replica.recordAll(epoch, true);
@@ -313,7 +315,7 @@ class TableReplicationTest {
     void theJournalOfADatabaseHoldsNoPasswords() throws IOException {
         a.storage = Table.Storage.DATABASE;
         a.put("alice", "secret");
-        a.lead().stored().join();
+        a.lead().stored(PATIENCE_MS).join();
         String journal = Files.readString(a.journal(), StandardCharsets.ISO_8859_1);
         assertTrue(journal.contains("alice"));
         assertFalse(journal.contains("secret"));

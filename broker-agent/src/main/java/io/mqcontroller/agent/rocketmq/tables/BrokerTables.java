@@ -33,6 +33,9 @@ import org.apache.rocketmq.store.hook.PutMessageHook;
 public final class BrokerTables {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long FLUSH_PERIOD_MS = 250;
+    /** Leaves time for the removal of a hung slave, and for a slave on a busy machine. */
+    private static final long CHANGE_WITHIN_MS = 10_000;
+
     private static final String BEHIND = "its topic and subscription tables are behind";
 
     private final BrokerController broker;
@@ -117,7 +120,7 @@ public final class BrokerTables {
                         broker, () -> leads.getAsBoolean() && !topics.replica().isVerified())),
                 answers);
         port.registerRPCHook(new ConfirmationHook(
-                tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet()));
+                tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet(), CHANGE_WITHIN_MS));
     }
 
     /**

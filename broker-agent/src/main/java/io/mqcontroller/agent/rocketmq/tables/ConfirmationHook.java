@@ -27,11 +27,13 @@ final class ConfirmationHook implements RPCHook {
 
     private final List<ReplicatedTable> tables;
     private final BooleanSupplier allAck;
+    private final long withinMs;
     /** The feeds as they were before the request, so a master that is demoted meanwhile does not confirm. */
     @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
     private final ThreadLocal<List<TableFeed>> feeds = ThreadLocal.withInitial(List::of);
 
-    ConfirmationHook(List<ReplicatedTable> tables, BooleanSupplier allAck) {
+    ConfirmationHook(List<ReplicatedTable> tables, BooleanSupplier allAck, long withinMs) {
+        this.withinMs = withinMs;
         this.tables = tables;
         this.allAck = allAck;
     }
@@ -94,12 +96,12 @@ final class ConfirmationHook implements RPCHook {
     private void await(List<TableFeed> changed, RemotingCommand response) {
         try {
             CompletableFuture.allOf(changed.stream()
-                            .map(feed -> allAck.getAsBoolean() ? feed.replicated() : feed.stored())
+                            .map(feed -> allAck.getAsBoolean() ? feed.replicated(withinMs) : feed.stored(withinMs))
                             .toArray(CompletableFuture<?>[]::new))
                     .join();
         } catch (CompletionException e) {
             String cause = e.getCause() instanceof TimeoutException
-                    ? "an in-sync replica did not store it within " + TableFeed.CONFIRM_WITHIN_MS + " ms"
+                    ? "an in-sync replica did not store it within " + withinMs + " ms"
                     : String.valueOf(e.getMessage());
             response.setCode(ResponseCode.SYSTEM_ERROR);
             response.setRemark("the change is effective on this broker, but a failover may undo it: " + cause

@@ -38,7 +38,7 @@ public final class ReplicatedTable {
 
     /** Completes when the in-sync slaves have the table as it is now, with or without all-ack. Does not block. */
     public CompletableFuture<Void> replicated() {
-        return asMaster(TableFeed::replicated);
+        return asMaster(now -> now.replicated(TableFeed.CONFIRM_WITHIN_MS));
     }
 
     /** The same for these entries only, which saves the check of the whole table. */

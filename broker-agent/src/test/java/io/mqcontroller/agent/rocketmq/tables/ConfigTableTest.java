@@ -110,7 +110,7 @@ class ConfigTableTest {
     }
 
     private static RemotingCommand change(ReplicatedTable table, boolean allAck) {
-        ConfirmationHook hook = new ConfirmationHook(List.of(table), () -> allAck);
+        ConfirmationHook hook = new ConfirmationHook(List.of(table), () -> allAck, allAck ? 100 : 60_000);
         RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.UPDATE_AND_CREATE_TOPIC, null);
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, "");
         hook.doBeforeRequest("client", request);

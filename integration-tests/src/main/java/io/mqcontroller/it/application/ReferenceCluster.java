@@ -7,6 +7,7 @@ import io.mqcontroller.it.process.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.net.SocketFactory;
 
 /** Runs the cluster of the reference application, and gives the operator and applications their credentials. */
 public final class ReferenceCluster implements AutoCloseable {
@@ -61,6 +62,16 @@ public final class ReferenceCluster implements AutoCloseable {
     /** The JVM options with which the client driver acts as the administrator. */
     public List<String> adminClientOptions() {
         return security.map(SecurityFiles::adminClientOptions).orElse(List.of());
+    }
+
+    /** The administrator's {@code accessKey} or {@code secretKey} in a secured cluster. */
+    public String admin(String key) {
+        return security.orElseThrow().admin(key);
+    }
+
+    /** Makes TLS connections to a secured cluster. */
+    public SocketFactory sockets() {
+        return security.orElseThrow().operatorSockets();
     }
 
     /** Starts an application. In a secured cluster it gets a user that may use only its topics. */

@@ -122,7 +122,7 @@ final class SecurityFiles {
                 "-Dit.password=" + password);
     }
 
-    private String admin(String key) {
+    String admin(String key) {
         return value("operator-admin/tools.yml", key).replace("\"", "");
     }
 
@@ -132,7 +132,7 @@ final class SecurityFiles {
                 () -> "mqctl security init wrote no " + key + " into " + file);
     }
 
-    private SSLSocketFactory operatorSockets() {
+    SSLSocketFactory operatorSockets() {
         try {
             Certificate own = certificate("cert.pem");
             byte[] encoded = Base64.getMimeDecoder()

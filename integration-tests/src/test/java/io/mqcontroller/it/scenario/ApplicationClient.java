@@ -16,22 +16,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import javax.net.SocketFactory;
 
 /**
  * Sends single requests to a broker, from a chosen loopback address.
  *
  * @param user empty: the requests are not signed
  */
-record ApplicationClient(String source, String user, String secret) {
+record ApplicationClient(String source, String user, String secret, SocketFactory sockets) {
     static final String TOPIC = "orders";
 
     private static final int SEND_MESSAGE = 10;
     private static final int TIMEOUT_MS = 30_000;
 
+    ApplicationClient(String source, String user, String secret) {
+        this(source, user, secret, SocketFactory.getDefault());
+    }
+
     /** Connects to a port of the broker's machine. */
     Socket connect(Broker broker, int port) throws IOException {
-        Socket socket =
-                new Socket(InetAddress.getByName(broker.host().address()), port, InetAddress.getByName(source), 0);
+        Socket socket = sockets.createSocket(
+                InetAddress.getByName(broker.host().address()), port, InetAddress.getByName(source), 0);
         socket.setSoTimeout(TIMEOUT_MS);
         return socket;
     }

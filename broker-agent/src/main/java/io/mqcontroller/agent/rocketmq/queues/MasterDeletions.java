@@ -64,24 +64,29 @@ final class MasterDeletions {
     }
 
     /** The records that are true once these queues equal the master's. */
-    List<Deletion> afterRebuild(Map<QueueId, QueueState> batch, QueueComparison comparison) {
+    List<Deletion> afterRebuild(Map<QueueId, QueueState> batch, QueueComparison comparison, long logBegin) {
         return batch.entrySet().stream()
                 .map(queue -> new Deletion(
-                        queue.getKey().subject(), afterRebuild(queue.getKey(), queue.getValue(), comparison)))
+                        queue.getKey().subject(), afterRebuild(queue.getKey(), queue.getValue(), comparison, logBegin)))
                 .toList();
     }
 
-    private long afterRebuild(QueueId id, QueueState master, QueueComparison comparison) {
+    private long afterRebuild(QueueId id, QueueState master, QueueComparison comparison, long logBegin) {
         if (master.end() == 0) {
             return comparison.asOf();
         }
         long recorded = deletedBefore(id);
-        if (master.first() == 0) {
+        // A state is not sent again when its messages expire.
+        if (master.first() == 0 && !master.beginsBefore(comparison.commonBegin())) {
             return queues.state(id).beginsBefore(master.firstPosition())
                     ? master.firstPosition()
                     : Math.min(recorded, master.firstPosition());
         }
         // If the master's queue is older than the record, a failover has undone the deletion.
-        return recorded <= master.firstPosition() ? recorded : Math.min(recorded, comparison.commonBegin());
+        boolean undone =
+                recorded > comparison.commonBegin() && (master.beginsBefore(recorded) || recorded >= comparison.asOf());
+        long valid = undone ? Deletion.NONE : recorded;
+        // The rebuild omits what has expired on the master. After a promotion, that must not look like damage.
+        return logBegin < comparison.commonBegin() ? Math.max(valid, comparison.commonBegin()) : valid;
     }
 }

@@ -51,6 +51,7 @@ final class QueueFollower {
     private long catchUpTarget = NO_TARGET;
 
     private long comparedMark = SlaveComparisons.NO_MARK;
+    private boolean tookOverEnds;
     private long repairRetryMs = RETRY_MS;
     private volatile long completed;
     private volatile String problem = NOT_COMPARED;
@@ -228,9 +229,10 @@ final class QueueFollower {
             Optional<String> left = rebuild(batch, i == 0 ? first : refreshed(first, batch));
             unrepaired = unrepaired.or(() -> left);
         }
-        if (completed == 0 && !batches.isEmpty()) {
-            // The commit log cannot restore the ends that a new slave has just taken over.
+        if (tookOverEnds) {
+            // The commit log cannot restore them.
             maintenance.checkpoints().update();
+            tookOverEnds = false;
         }
         return unrepaired;
     }
@@ -276,6 +278,8 @@ final class QueueFollower {
         }
         problem = cause.get() + "; it is being rebuilt";
         LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
+        tookOverEnds |= batch.values().stream()
+                .anyMatch(state -> state.first() > 0 || state.beginsBefore(comparison.commonBegin()));
         String obstacle =
                 repair.rebuild(batch, with.source(), comparison, loop::isEnded).orElse("the rebuild did not fix it");
         return firstDifference(batch, with).map(difference -> difference + "; " + obstacle);

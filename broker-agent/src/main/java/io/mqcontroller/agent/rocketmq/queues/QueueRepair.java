@@ -61,7 +61,7 @@ record QueueRepair(
             if (!possible.isEmpty()) {
                 maintenance.rebuild(
                         draft -> new RebuildPlan(store, master).write(draft, possible, comparison),
-                        deletions.afterRebuild(possible, comparison),
+                        deletions.afterRebuild(possible, comparison, store.getMinPhyOffset()),
                         cancelled);
             }
         } catch (Exception e) {

@@ -128,6 +128,23 @@ class AbsentQueuesTest {
         assertEquals(0, first.store().getMaxOffsetInQueue("t", 0));
     }
 
+    @Test
+    void aMasterIsNotDamagedIfItOnlyLacksWhatHadExpiredOnItsPredecessor() throws Exception {
+        group.join(group.newReplica(Storage.FILES), false);
+        group.expire(List.of(first));
+        group.check();
+        group.stop(second);
+        lose(second, "consumequeue/t");
+        lose(second, "queueCheckpoint");
+        group.join(second, false);
+
+        group.switchOver(second);
+        group.awaitFit();
+
+        send(QUEUE, 1, 10);
+        group.check();
+    }
+
     private void electSecondWithoutQueueAndCheckpoint() throws Exception {
         send(BUSY, 1, 10);
         group.check();

@@ -570,7 +570,8 @@ final class LifecycleGroup implements AutoCloseable {
         await(
                 () -> replica + " has dispatched its log",
                 () -> store.getReputFromOffset() == store.getMaxPhyOffset()
-                        && (!storage.isRocksDb() || storage.writtenUntil() > model.lastPosition())
+                        && (!storage.isRocksDb()
+                                || storage.writtenUntil() > Math.min(model.lastPosition(), store.getMaxPhyOffset() - 1))
                         && !storage.isWriting());
     }
 

@@ -46,8 +46,9 @@ class ExpiredEpochTest extends StoreScenario {
             throws Exception {
         failOverAndExpire(epoch, unreplicated);
         if (forgotten) {
+            EpochFile epochs =
+                    new EpochFile(next.store().getMessageStoreConfig().getStorePathEpochFile());
             next.close();
-            EpochFile epochs = new EpochFile(folder.resolve("2/epochs").toString());
             epochs.initCacheFromFile();
             epochs.truncatePrefixByOffset(StoreReplica.FILE_BYTES);
             next.open();

@@ -47,7 +47,7 @@ public record BrokerAdmin(String address) {
         call(RequestCode.UPDATE_BROKER_CONFIG, Map.of(), key + "=" + value);
     }
 
-    private RemotingFrame call(int code, Map<String, String> fields, String body) throws IOException {
+    RemotingFrame call(int code, Map<String, String> fields, String body) throws IOException {
         try (RemotingClient client = new RemotingClient(address)) {
             RemotingFrame response = client.call(code, fields, body, Client.TIMEOUT_MS);
             if (response.code() != ResponseCode.SUCCESS) {

@@ -91,7 +91,7 @@ final class Group implements AutoCloseable {
         }
     }
 
-    private void remove(Broker broker) {
+    void remove(Broker broker) {
         replicas.remove(broker);
         List<ProcessHandle> processes = broker.processes();
         if (!options.jvmOptions.isEmpty()) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -90,7 +91,7 @@ final class Producer implements AutoCloseable {
 
     /** Sends one message, and returns whether it is acknowledged in time. */
     boolean probe(long withinMs) {
-        return client.call(address, request(0, System.nanoTime()))
+        return client.call(address, request(topic, 0, System.nanoTime()))
                 .handle((response, error) -> isSendOk(response))
                 .completeOnTimeout(false, withinMs, TimeUnit.MILLISECONDS)
                 .join();
@@ -112,7 +113,7 @@ final class Producer implements AutoCloseable {
     }
 
     private void send(long number, long sinceNanos) {
-        client.call(address, request(number, sinceNanos)).whenComplete((response, error) -> {
+        client.call(address, request(topic, number, sinceNanos)).whenComplete((response, error) -> {
             if (isSendOk(response)) {
                 latencyNanos.recordValue(System.nanoTime() - sinceNanos);
                 next();
@@ -130,7 +131,13 @@ final class Producer implements AutoCloseable {
         return response != null && response.getCode() == ResponseCode.SUCCESS;
     }
 
-    private RemotingCommand request(long number, long sinceNanos) {
+    /** Sends one message to the first queue of another topic, and tells whether it was acknowledged. */
+    CompletableFuture<Boolean> sendTo(String otherTopic) {
+        return client.call(address, request(otherTopic, 0, System.nanoTime()))
+                .handle((response, error) -> isSendOk(response));
+    }
+
+    private RemotingCommand request(String topic, long number, long sinceNanos) {
         SendMessageRequestHeaderV2 header = new SendMessageRequestHeaderV2();
         header.setA("datapath"); // producer group
         header.setB(topic);

@@ -19,7 +19,7 @@ import io.mqcontroller.wire.client.FakeController;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs the real {@code mqctl} against a {@link CoreHarness}, whose clock stands still meanwhile. */
+/** Runs the real {@code mqctl} against a {@link CoreHarness}, whose clock does not advance meanwhile. */
 @NullMarked
 final class CoreMqctl implements AutoCloseable {
     private final CoreHarness h;

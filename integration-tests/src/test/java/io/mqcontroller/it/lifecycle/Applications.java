@@ -83,6 +83,19 @@ final class Applications {
         });
     }
 
+    /** Sends messages that fall due one by one during and after the restart of a broker. */
+    void sendLongTimed() throws IOException {
+        Topic topic = new Topic("long", Topic.Type.TIMED);
+        create(topic);
+        QueueClient master = clientOf(cluster.master().address());
+        for (int seconds = 5; seconds <= 40; seconds += 5) {
+            List<String> keys = nextKeys(topic);
+            historyOf(topic)
+                    .onAcknowledgement(
+                            keys, master.send(topic.name(), keys, BODY_BYTES, List.of("TIMER_DELAY_SEC=" + seconds)));
+        }
+    }
+
     /** The filler comes first, so that no stalled slave finds these messages in its socket. */
     void sendUnreplicated(List<Topic> topics) throws IOException {
         QueueClient master = clientOf(cluster.master().address());
@@ -172,7 +185,7 @@ final class Applications {
     }
 
     /** Waits until the master delivers all that was acknowledged, delayed messages included. */
-    private void awaitDelivery(Collection<Topic> topics) {
+    void awaitDelivery(Collection<Topic> topics) {
         for (Topic topic : topics) {
             cluster.await(
                     "the master delivers " + topic,

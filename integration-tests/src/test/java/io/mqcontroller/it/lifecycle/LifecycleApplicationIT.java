@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the reference application on the stores that a lifecycle campaign leaves, with the options of {@link LifecycleCampaignIT}. */
+/** Runs the reference application on the stores that a lifecycle campaign leaves, and damages one of them. It has the options of {@link LifecycleCampaignIT}. */
 @NullMarked
 @Tag("nightly")
 class LifecycleApplicationIT {

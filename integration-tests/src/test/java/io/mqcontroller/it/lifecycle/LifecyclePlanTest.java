@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.store.BrokerState;
 import io.mqcontroller.it.lifecycle.Step.Kind;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -44,6 +45,19 @@ class LifecyclePlanTest {
                     .collect(toSet());
             assertEquals(EnumSet.allOf(Topic.Type.class), types, kind.name());
         }
+    }
+
+    @Test
+    void aRoundOfSeedsGivesEachItemEachFault() {
+        List<Damage> drawn = LongStream.rangeClosed(1, Damage.SEEDS_FOR_ALL)
+                .mapToObj(Damage::draw)
+                .flatMap(List::stream)
+                .toList();
+
+        assertTrue(drawn.contains(new Damage(BrokerState.TIMER_LOG, Damage.Fault.STALE)));
+        assertEquals(
+                3 * drawn.stream().map(Damage::item).distinct().count(),
+                drawn.stream().distinct().count());
     }
 
     @Test

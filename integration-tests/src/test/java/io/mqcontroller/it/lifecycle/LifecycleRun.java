@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.UnlistedFiles;
 import io.mqcontroller.it.campaign.InternalErrors;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.Check;
@@ -21,7 +22,6 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Carries out a {@link LifecyclePlan} on real processes. The steps and the logs of a failed run are kept. */
 final class LifecycleRun {
@@ -45,26 +45,26 @@ final class LifecycleRun {
     }
 
     static void run(LifecyclePlan plan) throws IOException {
-        run(plan, run -> {});
+        run(plan, false);
     }
 
     /** The application starts after the plan, whose steps expire and truncate messages on purpose. */
     static void runAndServeApplication(LifecyclePlan plan) throws IOException {
-        run(plan, LifecycleRun::serveApplication);
+        run(plan, true);
     }
 
-    private static void run(LifecyclePlan plan, Consumer<LifecycleRun> lastStep) throws IOException {
+    private static void run(LifecyclePlan plan, boolean withApplication) throws IOException {
         try (OperatedGroup group = new OperatedGroup(LifecyclePlan.isAsynchronous(plan.seed()))) {
             LifecycleRun run = new LifecycleRun(group);
             try {
-                run.play(plan, lastStep);
+                run.play(plan, withApplication);
             } catch (AssertionError | IOException | RuntimeException e) {
                 throw run.failure(plan, e);
             }
         }
     }
 
-    private void play(LifecyclePlan plan, Consumer<LifecycleRun> lastStep) throws IOException {
+    private void play(LifecyclePlan plan, boolean withApplication) throws IOException {
         note("seed " + plan.seed() + ": a group of " + plan.replicas());
         group.form(plan.replicas());
         applications.setUp();
@@ -72,16 +72,29 @@ final class LifecycleRun {
             note(step.toString());
             take(step);
         }
-        lastStep.accept(this);
+        if (withApplication) {
+            serveApplication(Damage.draw(plan.seed()));
+        }
         note("end");
         assertEquals(List.of(), InternalErrors.in(cluster.folder()));
+        group.replicas().forEach(broker -> assertEquals(List.of(), UnlistedFiles.in(broker.store())));
     }
 
-    /** Every replica is master once, with the store that the plan has left it. */
-    private void serveApplication() {
+    /** Every replica is master once, with the store that the plan has left it. The first of them has been damaged as well. */
+    private void serveApplication(List<Damage> damages) throws IOException {
+        Broker damaged = group.slaves().get(0);
+        Folders.delete(backup.root());
+        group.snapshot(damaged, backup);
         note("the reference application");
         try (ReferenceApplication application = ReferenceApplication.start(cluster, "shop", ShortTimers.CLIENTS)) {
             application.awaitBalanced();
+            note("damage " + damages);
+            applications.sendLongTimed();
+            group.kill(damaged);
+            for (Damage damage : damages) {
+                damage.applyTo(damaged.store(), backup.root());
+            }
+            group.start(damaged);
             for (Broker slave : group.slaves()) {
                 group.awaitAllInSync();
                 group.switchOver(slave);
@@ -89,6 +102,8 @@ final class LifecycleRun {
             }
             assertEquals(List.of(), application.finish().violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
         }
+        applications.awaitDelivery(applications.topics());
+        check.awaitOk();
     }
 
     private void take(Step step) throws IOException {

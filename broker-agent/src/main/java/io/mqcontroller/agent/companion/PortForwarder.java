@@ -240,6 +240,10 @@ public final class PortForwarder implements AutoCloseable {
     public void close() throws IOException {
         port.close();
         for (SelectionKey key : selector.keys()) {
+            if (key.channel() instanceof SocketChannel connection && connection.isOpen()) {
+                // Only a reset makes the Java client 4.9 give up its pending pulls.
+                connection.setOption(StandardSocketOptions.SO_LINGER, 0);
+            }
             key.channel().close();
         }
         for (Waiting left : waiting) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.companion.Companion;
+import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
@@ -117,10 +118,7 @@ final class AgentAssembly {
         smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
         routes = new RouteHandover(members::listThisBrokerAsMaster, RouteHandover.DEFAULT_TIMEOUT_MS);
-        forwarding = new ClientForwarding(
-                ProxyForwarder.of(broker.getNettyClientConfig()),
-                new ClientForwarding.Masters(writes::mayBegin, ownAddress, this::otherMaster),
-                config.relaySendsAtStopMs());
+
         tables = new BrokerTables(
                 broker, files, this::isMaster, this::acknowledgingReplicas, () -> ReplicatedQueues.of(store)
                         .compareNow());
@@ -137,8 +135,19 @@ final class AgentAssembly {
         roles = new StoreRoleSwitch(
                 store,
                 replication,
-                new BrokerRoleSteps(
+new BrokerRoleSteps(
                         broker, writes, services, tables, virtualIp, routes, consumers, replication, smallFiles));
+        forwarding = new ClientForwarding(
+                new RoutedRocketMq(
+                        broker,
+                        ownAddress,
+                        replication::commitRule,
+                        new Staleness(this::status, roles, tables),
+                        this::otherMaster),
+                writes::mayBegin,
+                ProxyForwarder.of(broker.getNettyClientConfig()),
+                config.relaySendsAtStopMs(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         health = StoreHealth.of(store);
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
@@ -195,6 +204,10 @@ final class AgentAssembly {
 
     private void checkSlavesSoon() {
         agent.lookSoon();
+    }
+
+    private AgentStatus status() {
+        return agent.status();
     }
 
     private boolean isInSyncStateSet() {
@@ -264,7 +277,7 @@ final class AgentAssembly {
         consumers.serveAt(broker.getRemotingServer());
         consumers.serveAt(broker.getFastRemotingServer());
         RequestRouting routing = new RequestRouting(broker, tables);
-        routing.guardClientRequests(writes, forwarding, new Staleness(agent::status, roles, tables));
+        routing.routeClientRequests(writes, forwarding.router(writes));
         routing.serveResends(writes);
         routing.admitWrites(held, writes, replication::commitRule);
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
@@ -317,7 +330,7 @@ final class AgentAssembly {
     void stop(Runnable stopBroker) {
         companion.ifPresent(BrokerCompanion::brokerStops);
         try {
-            OrderlyStop.giveRoleBack(agent, replica, forwarding, virtualIp, routes);
+            OrderlyStop.giveRoleBack(agent, replica, permit, forwarding, virtualIp, routes);
         } finally {
             services.close(housekeeping);
             losses.close();
@@ -332,7 +345,7 @@ final class AgentAssembly {
     }
 
     void closeStore(Runnable closeStore) {
-        OrderlyStop.closeStore(broker, forwarding, closeStore);
+        OrderlyStop.closeStore(new RequestRouting(broker, tables), forwarding, closeStore);
     }
 
     private void stopAgent() {

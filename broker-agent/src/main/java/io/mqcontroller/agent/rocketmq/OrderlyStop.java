@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.spi.WritePermit;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import org.apache.rocketmq.broker.BrokerController;
@@ -23,6 +24,7 @@ final class OrderlyStop {
     static void giveRoleBack(
             BrokerAgent agent,
             RocketMqBrokerReplica replica,
+            WritePermit permit,
             ClientForwarding forwarding,
             VirtualIp virtualIp,
             RouteHandover routes) {
@@ -32,30 +34,53 @@ final class OrderlyStop {
         }
         boolean hasSuccessor =
                 status.state() == AgentState.MASTER && status.acking().size() > 1;
-        Runnable resignation = () -> {
+        try {
+            if (hasSuccessor) {
+                forwarding.beginSwitchover();
+                // As in a switchover: writes that have begun are acknowledged, and the successor gets all progress.
+                permit.pause();
+                replica.handEverythingOver(TABLES_WITHIN_MS);
+            }
+        } finally {
             try {
-                if (hasSuccessor) {
-                    replica.handTablesOver(TABLES_WITHIN_MS);
-                }
                 agent.resign(RESIGN_WITHIN_MS);
             } finally {
                 virtualIp.letGo();
+                forwarding.beginStop();
             }
-        };
+        }
         if (hasSuccessor) {
-            forwarding.holdSendsDuring(resignation);
             routes.begin().join();
-        } else {
-            resignation.run();
         }
     }
 
-    /** RocketMQ closes its ports before anything else, so it gets stand-ins to close. */
-    static void closeStore(BrokerController broker, ClientForwarding forwarding, Runnable closeStore) {
+    /**
+     * Closes the store without waiting for the ports, because the process may be killed soon. The ports of a former master stay open
+     * until its clients have found the next one.
+     */
+    static void closeStore(RequestRouting routing, ClientForwarding forwarding, Runnable closeStore) {
+        BrokerController broker = routing.broker();
+        if (forwarding.isStopping()) {
+            routing.outliveStore();
+        }
+        // RocketMQ closes its ports before anything else, so it gets stand-ins to close.
         List<RemotingServer> ports = List.of(broker.getRemotingServer(), broker.getFastRemotingServer());
         broker.setRemotingServer(closedPort());
         broker.setFastRemotingServer(closedPort());
-        forwarding.closeStoreThenPorts(closeStore, ports);
+        Runnable closePorts = () -> ports.forEach(RemotingServer::shutdown);
+        if (!forwarding.isStopping()) {
+            BrokerAgent.daemons("mqagent-ports").newThread(closePorts).start();
+            closeStore.run();
+            return;
+        }
+        try {
+            closeStore.run();
+            forwarding.awaitClientsGone();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            closePorts.run();
+        }
     }
 
     private static RemotingServer closedPort() {

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
+import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.fencing.AdmittingProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
@@ -11,14 +12,10 @@ import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.SendThreads;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
-import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
-import io.mqcontroller.agent.rocketmq.forwarding.ClientRequests;
 import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
-import io.mqcontroller.agent.rocketmq.forwarding.OffsetRequestProcessor;
-import io.mqcontroller.agent.rocketmq.forwarding.PopRequestProcessor;
-import io.mqcontroller.agent.rocketmq.forwarding.ReadRequestProcessor;
-import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
-import io.mqcontroller.agent.rocketmq.forwarding.StartingPointProcessor;
+import io.mqcontroller.agent.rocketmq.forwarding.ReplyChannels;
+import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
@@ -31,61 +28,97 @@ import io.mqcontroller.agent.rocketmq.resend.ResendReceiver;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.Pair;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** Registers the agent's request processors on both client ports of a broker. */
 record RequestRouting(BrokerController broker, BrokerTables tables) {
     private static final int MAX_WAITING_LOG_READS = 64;
+    private static final int MAX_WAITING_AT_STOP = 65_535;
 
-    /** Writes need the permit, and consumers a broker that is not stale. */
-    void guardClientRequests(WritesInProgress writes, ClientForwarding held, Staleness staleness) {
+    /** Puts the router before RocketMQ's processors. */
+    void routeClientRequests(WritesInProgress writes, RequestRouter router) {
         AnswerGate gate = new AnswerGate(writes);
-        PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, held);
+        PermittedSendProcessor sends =
+                new PermittedSendProcessor(broker, writes, gate, router.holderOf(RequestKind.SEND));
         sends.registerSendMessageHook(broker.getSendMessageHookList());
         sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
-        for (RemotingServer port : ports()) {
-            port.registerRPCHook(new DistinctConsumers());
-            ClientRequests.take(
-                    port,
-                    sends,
-                    stock -> new PermittedProcessor(stock, writes, gate, held),
-                    stock -> new OffsetRequestProcessor(
-                            stock,
-                            writes,
-                            held,
-                            held.offsetQueries(),
-                            tables::master,
-                            staleness::ofOffsets,
-                            held.forwarder()),
-                    stock -> new PopRequestProcessor(stock, writes, held, tables::master, held.forwarder()),
-                    stock -> new ReadRequestProcessor(stock, staleness::ofRole),
-                    stock -> new StartingPointProcessor(stock, held.offsetQueries()));
+        for (RequestKind kind : RequestKind.values()) {
+            replace(kind.codes(), (local, threads) -> switch (kind) {
+                case SEND -> sends;
+                case OTHER_WRITE -> new PermittedProcessor(local, writes, gate, router.holderOf(kind));
+                case ADMIN -> local;
+                default -> router.before(kind, local);
+            });
         }
+        ClientInternals.wrapWokenPolls(
+                broker,
+                local -> router.beforeWoken(RequestKind.POP, local),
+                local -> router.beforeWoken(RequestKind.POP_NOTICE, local));
+        ports().forEach(port -> port.registerRPCHook(new DistinctConsumers(broker.getConsumerManager())));
+        broker.getProducerManager().appendProducerChangeListener(new ReplyChannels(broker.getProducerManager()));
     }
 
     /** Needs the processors of all writes to be registered. */
     void admitWrites(HeldWrites held, WritesInProgress writes, Supplier<CommitRule> rule) {
-        int[] codes = IntStream.concat(ClientRequests.writeCodes(), IntStream.of(AgentRequest.RESEND_STORE.code()))
-                .toArray();
-        ExecutorService sends = new SendThreads(broker.getSendMessageExecutor(), held);
+        runOn(AdmittingProcessor.SENDS, new SendThreads(broker.getSendMessageExecutor(), held));
+        // A send-back blocks its thread until it is replicated. Behind it, RocketMQ would reject sends after 200 ms.
+        runOn(
+                List.of(RequestCode.CONSUMER_SEND_MSG_BACK),
+                broker.getRemotingServer()
+                        .getProcessorPair(RequestCode.END_TRANSACTION)
+                        .getObject2());
+        List<Integer> codes = new ArrayList<>(RequestKind.codesOf(RequestKind::appends));
+        codes.add(AgentRequest.RESEND_STORE.code());
+        replace(codes, (local, threads) -> new AdmittingProcessor(local, threads, held, writes, rule));
+    }
+
+    /** Moves the routed requests to a thread that outlives the store, with which RocketMQ stops its own. One keeps their order. */
+    void outliveStore() {
+        runOn(
+                RequestKind.codesOf(kind -> kind != RequestKind.ADMIN),
+                new ThreadPoolExecutor(
+                        1,
+                        1,
+                        0,
+                        TimeUnit.SECONDS,
+                        new ArrayBlockingQueue<>(MAX_WAITING_AT_STOP),
+                        BrokerAgent.daemons("mqagent-forwarding")));
+    }
+
+    private void replace(
+            Collection<Integer> codes,
+            BiFunction<NettyRequestProcessor, ExecutorService, NettyRequestProcessor> processor) {
+        register(
+                codes,
+                served -> new Pair<>(processor.apply(served.getObject1(), served.getObject2()), served.getObject2()));
+    }
+
+    private void runOn(Collection<Integer> codes, ExecutorService threads) {
+        register(codes, served -> new Pair<>(served.getObject1(), threads));
+    }
+
+    private void register(
+            Collection<Integer> codes, UnaryOperator<Pair<NettyRequestProcessor, ExecutorService>> change) {
         for (RemotingServer port : ports()) {
             for (int code : codes) {
-                Pair<NettyRequestProcessor, ExecutorService> served = port.getProcessorPair(code);
-                if (served != null) {
-                    ExecutorService threads = AdmittingProcessor.SENDS.contains(code) ? sends : served.getObject2();
-                    port.registerProcessor(
-                            code, new AdmittingProcessor(served.getObject1(), threads, held, writes, rule), threads);
-                }
+                Pair<NettyRequestProcessor, ExecutorService> served = change.apply(
+                        Objects.requireNonNullElse(port.getProcessorPair(code), port.getDefaultProcessorPair()));
+                port.registerProcessor(code, served.getObject1(), served.getObject2());
             }
         }
     }

@@ -46,6 +46,9 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 /** Presents a RocketMQ broker to the agent as a {@link BrokerReplica}. */
 final class RocketMqBrokerReplica implements BrokerReplica {
     private static final long LOOK_NANOS = 2_000_000;
+    /** A response needs the permit until it is in its socket. */
+    private static final long LAST_RESPONSES_NANOS = 10_000_000;
+
     private static final long COUNT_PERIOD_NANOS = 200_000_000;
 
     private final DefaultMessageStore store;
@@ -197,17 +200,23 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     public void becomeMaster(MasterRole role) throws Exception {
         held.onPromotion();
         roles.becomeMaster(role);
+        forwarding.onRoleChange();
     }
 
     @Override
     public void becomeSlave(SlaveRole role) throws Exception {
         held.onDemotion();
+        if (roles.leading() != null) {
+            forwarding.beginSwitchover();
+        }
         roles.becomeSlave(role);
+        forwarding.onRoleChange();
     }
 
     @Override
     public void leaveGroup() throws InterruptedException {
         roles.leaveGroup();
+        forwarding.onRoleChange();
     }
 
     @Override
@@ -224,15 +233,21 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     /**
-     * Waits until all slaves have the tables beside the log, but no longer than {@code withinMs}. For a master that is
-     * about to give its role back.
+     * Waits until the slaves in sync have the commit log and the broker metadata, but no longer than {@code withinMs}. For a master
+     * that has paused its writes to stop.
      */
-    void handTablesOver(long withinMs) {
+    void handEverythingOver(long withinMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs);
-        tables.handOver();
-        while (!slaves().stream().allMatch(SlaveProgress::hasTables) && System.nanoTime() - deadline < 0) {
+        awaitWritesEnd();
+        while (!slaves().stream().allMatch(this::lacksNothing) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(LOOK_NANOS);
         }
+        LockSupport.parkNanos(LAST_RESPONSES_NANOS);
+    }
+
+    private boolean lacksNothing(SlaveProgress slave) {
+        return !replication.getSyncStateSet().contains(slave.brokerId())
+                || (slave.hasTables() && slave.ackOffset() >= end());
     }
 
     @Override

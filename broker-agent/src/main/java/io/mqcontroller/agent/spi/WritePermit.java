@@ -91,7 +91,7 @@ public final class WritePermit {
         term = NONE;
     }
 
-    /** Pauses the permit: no write begins from now on; those that have begun may end. The agent's thread only. */
+    /** Pauses the permit: no write begins from now on; those that have begun may end. Any thread. */
     public void pause() {
         paused = true;
     }

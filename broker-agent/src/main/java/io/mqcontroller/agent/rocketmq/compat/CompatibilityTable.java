@@ -61,6 +61,10 @@ public final class CompatibilityTable {
     private static final String POP_BUFFER = "broker/processor/PopBufferMergeService";
     private static final String OFFSETS = "broker/offset/ConsumerOffsetManager";
     private static final String METRICS_THREAD = "broker/transaction/TransactionMetricsFlushService";
+    private static final String POP_POLLING = "broker/longpolling/PopLongPollingService";
+    private static final String LITE_POP_POLLING = "broker/longpolling/PopLiteLongPollingService";
+    private static final String LITE_POP_PROCESSOR = "broker/processor/PopLiteMessageProcessor";
+    private static final String PROCESSOR = "remoting/netty/NettyRequestProcessor";
     private static final String SERVER = "remoting/netty/NettyRemotingServer";
     private static final String REQUESTS = "remoting/protocol/RequestCode";
     private static final String RESPONSES = "remoting/protocol/ResponseCode";
@@ -161,6 +165,16 @@ public final class CompatibilityTable {
                 "putSubscriptionGroupConfig",
                 operator("remoting/protocol/subscription/SubscriptionGroupConfig")),
 
+        PRODUCERS("broker/client/ProducerManager", "groupChannelTable", Requirement.ANY_TYPE),
+        REPLY_CHANNELS("broker/client/ProducerManager", "clientChannelTable", Requirement.ANY_TYPE),
+        HELD_POPS(POP_POLLING, "pollingMap", Requirement.ANY_TYPE),
+        WOKEN_POPS(POP_POLLING, "processor", type(PROCESSOR)),
+        LITE_POPS(BROKER, "popLiteMessageProcessor", type(LITE_POP_PROCESSOR), Trait.LITE_TOPICS),
+        LITE_POLLING(LITE_POP_PROCESSOR, "popLiteLongPollingService", type(LITE_POP_POLLING), Trait.LITE_TOPICS),
+        HELD_LITE_POPS(LITE_POP_POLLING, "pollingMap", Requirement.ANY_TYPE, Trait.LITE_TOPICS),
+        WOKEN_LITE_POPS(LITE_POP_POLLING, "processor", type(PROCESSOR), Trait.LITE_TOPICS),
+        WAKE_LITE_POP(
+                LITE_POP_POLLING, "wakeUp", "(" + type("broker/longpolling/PopRequest") + ")Z", Trait.LITE_TOPICS),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
         TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"));
@@ -244,6 +258,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueuePutService", "fetchAndPutTimerRequest"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
+                    overrides(ROCKETMQ + "broker/client/ProducerChangeListener", "handle"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
                     overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush"),
@@ -274,6 +289,8 @@ public final class CompatibilityTable {
             constant(REQUESTS, "SEND_REPLY_MESSAGE", RequestCode.SEND_REPLY_MESSAGE),
             constant(REQUESTS, "SEND_REPLY_MESSAGE_V2", RequestCode.SEND_REPLY_MESSAGE_V2),
             constant(REQUESTS, "GET_CONSUMER_LIST_BY_GROUP", RequestCode.GET_CONSUMER_LIST_BY_GROUP),
+            constant(REQUESTS, "HEART_BEAT", RequestCode.HEART_BEAT),
+            constant(REQUESTS, "QUERY_ASSIGNMENT", RequestCode.QUERY_ASSIGNMENT),
             constant(REQUESTS, "PULL_MESSAGE", RequestCode.PULL_MESSAGE),
             constant(REQUESTS, "LITE_PULL_MESSAGE", RequestCode.LITE_PULL_MESSAGE),
             constant(REQUESTS, "POP_MESSAGE", RequestCode.POP_MESSAGE),
@@ -327,6 +344,10 @@ public final class CompatibilityTable {
             constant(RESPONSES, "PULL_RETRY_IMMEDIATELY", ResponseCode.PULL_RETRY_IMMEDIATELY),
             constant(RESPONSES, "TOPIC_NOT_EXIST", ResponseCode.TOPIC_NOT_EXIST),
             constant(RESPONSES, "SERVICE_NOT_AVAILABLE", ResponseCode.SERVICE_NOT_AVAILABLE),
+            constant(RESPONSES, "PULL_RETRY_IMMEDIATELY", ResponseCode.PULL_RETRY_IMMEDIATELY),
+            constant(RESPONSES, "POLLING_TIMEOUT", ResponseCode.POLLING_TIMEOUT),
+            constant(RESPONSES, "SUBSCRIPTION_NOT_EXIST", ResponseCode.SUBSCRIPTION_NOT_EXIST),
+            constant(RESPONSES, "SUBSCRIPTION_NOT_LATEST", ResponseCode.SUBSCRIPTION_NOT_LATEST),
             constant(RESPONSES, "SLAVE_NOT_AVAILABLE", ResponseCode.SLAVE_NOT_AVAILABLE),
             constant(RESPONSES, "FLUSH_DISK_TIMEOUT", ResponseCode.FLUSH_DISK_TIMEOUT),
             constant(RESPONSES, "FLUSH_SLAVE_TIMEOUT", ResponseCode.FLUSH_SLAVE_TIMEOUT));

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 interface Requirement {
     String ROCKETMQ = "org/apache/rocketmq/";
 
+    /** The descriptor of a field whose type differs between releases. */
+    String ANY_TYPE = "Ljava/lang/Object;";
+
     /** What the release lacks, a sentence each. */
     Stream<String> problems(ClassFiles files, RocketMqRelease release);
 
@@ -24,7 +27,8 @@ interface Requirement {
     /** Requires an instance field or method of any visibility, declared in this very class. */
     static Requirement member(String type, String name, String descriptor) {
         return (files, release) -> declared(files, type, name).stream()
-                        .anyMatch(member -> member.descriptor().equals(descriptor) && !member.isStatic())
+                        .anyMatch(member -> (member.descriptor().equals(descriptor) || descriptor.equals(ANY_TYPE))
+                                && !member.isStatic())
                 ? Stream.empty()
                 : Stream.of(Member.describe(type, name, descriptor) + " is missing");
     }

@@ -27,6 +27,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         OPTIONAL_CODEC_THREADS(Span.FROM, 5, 5, 0),
         DELETES_TOPIC_LISTS(Span.FROM, 5, 5, 1),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
+        LITE_TOPICS(Span.FROM, 5, 5, 0),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),
         QUEUES_WRITTEN_TWICE(Span.FROM, 5, 3, 2),
         QUEUE_ENDS_IN_CONCURRENT_MAP(Span.FROM, 5, 3, 3),

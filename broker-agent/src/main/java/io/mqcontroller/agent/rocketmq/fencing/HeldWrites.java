@@ -31,6 +31,8 @@ public final class HeldWrites {
 
     private long queuedBytes;
     private volatile boolean releasing;
+    /** False once the last wait is over, so that sends then take no lock. */
+    private volatile boolean mayHold;
 
     private record Held(long arrivedMs, long bytes, Runnable release) {}
 
@@ -49,11 +51,13 @@ public final class HeldWrites {
 
     public synchronized void onPromotion() {
         admission.onPromotion(nowMs.getAsLong());
+        mayHold = true;
     }
 
     /** To be called before the set is effective: a write in between would be rejected. */
     public synchronized void onSyncStateSet(boolean hasMinimum) {
         admission.onSyncStateSet(hasMinimum, nowMs.getAsLong());
+        mayHold = true;
     }
 
     public synchronized void onDemotion() {
@@ -66,8 +70,13 @@ public final class HeldWrites {
     }
 
     /** Whether a write that cannot pass now is queued. */
-    synchronized boolean takesWrites() {
+    boolean takesWrites() {
+        return mayHold && isWaiting();
+    }
+
+    private synchronized boolean isWaiting() {
         long arrivedMs = nowMs.getAsLong();
+        mayHold = admission.keepsOrder(arrivedMs);
         return releasing ? admission.keepsOrder(arrivedMs) : admission.holds(arrivedMs, arrivedMs);
     }
 

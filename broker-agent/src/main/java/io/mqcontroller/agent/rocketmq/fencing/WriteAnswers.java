@@ -36,7 +36,7 @@ public final class WriteAnswers {
     }
 
     /** Responds to a request whose processor has already returned. */
-    static void send(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {
+    public static void send(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {
         if (!request.isOnewayRPC()) {
             response.setOpaque(request.getOpaque());
             response.markResponseType();

@@ -1,117 +1,131 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.rocketmq.fencing.WriteHolder;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingServer;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
 
-/**
- * Decides when the requests of clients are held and forwarded, and to which broker. There are two occasions: a switchover, after
- * which this broker keeps running, and its graceful stop.
- */
-public final class ClientForwarding implements WriteHolder {
-    private final Forwarder forwarder;
-    private final Masters masters;
+/** Follows the role changes and the stop of a broker: derives its {@link RoutingState}, and moves its clients to the next master. */
+@NullMarked
+public final class ClientForwarding {
+    /** A stopping broker does not wait for a client that calls less often. */
+    static final long QUIET_MS = 3_000;
+
+    /** A poll that RocketMQ is just processing escapes one sweep. */
+    private static final List<Long> SWEEP_DELAYS_MS = List.of(0L, 50L, 250L, 1_000L);
+
+    private static final long CHECK_MS = 20;
+
+    private final RoutedBroker broker;
+    private final BooleanSupplier hasPermit;
     private final long relayMs;
-    private final SendRelay atStop;
-    private final HeldOffsetQueries offsetQueries;
-    private volatile Optional<SendRelay> atSwitchover = Optional.empty();
-    /** Belongs to the thread that stops the broker. */
-    private Optional<Thread> relayingAtStop = Optional.empty();
+    private final LongSupplier nowMs;
+    private final Relay relay;
+    private final ClientSessions sessions;
+    private final ScheduledExecutorService sweeper =
+            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-long-polls"));
+
+    private volatile long formerMasterUntilMs = Long.MIN_VALUE;
+    private volatile long quietFromMs = Long.MIN_VALUE;
+    private volatile boolean stopping;
 
     /**
-     * Finds the master of the group.
-     *
-     * @param isThisBroker whether this broker accepts writes now
-     * @param other the master, if it is another broker; may block
+     * @param relayMs how long a broker counts as a former master
+     * @param nowMs a monotonic clock
      */
-    public record Masters(BooleanSupplier isThisBroker, Supplier<String> ownAddress, Supplier<Optional<String>> other) {
-        /** A switchover that is called off leaves the role here. */
-        Optional<String> current() {
-            return isThisBroker.getAsBoolean() ? Optional.of(ownAddress.get()) : other.get();
-        }
-    }
-
-    /** @param relayMs how long sends are forwarded; 0: never */
-    public ClientForwarding(Forwarder forwarder, Masters masters, long relayMs) {
-        this.forwarder = forwarder;
-        this.masters = masters;
+    public ClientForwarding(
+            RoutedBroker broker, BooleanSupplier hasPermit, Forwarder forwarder, long relayMs, LongSupplier nowMs) {
+        this.broker = broker;
+        this.hasPermit = hasPermit;
         this.relayMs = relayMs;
-        atStop = new SendRelay(forwarder, masters.other(), SendRelay.Limits.DEFAULT);
-        offsetQueries = new HeldOffsetQueries(
-                forwarder, masters::current, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        this.nowMs = nowMs;
+        relay = new Relay(forwarder, new MasterLookup(broker, hasPermit, () -> stopping), nowMs);
+        sessions = new ClientSessions(relay);
     }
 
-    public Forwarder forwarder() {
-        return forwarder;
+    public RequestRouter router(WritesInProgress writes) {
+        return new RequestRouter(broker, writes, this, sessions, new UnansweredQueries(nowMs));
     }
 
-    public HeldOffsetQueries offsetQueries() {
-        return offsetQueries;
+    RoutingState state(boolean permitted) {
+        if (permitted) {
+            return broker.hasMinimum() ? RoutingState.MASTER : RoutingState.BELOW_MINIMUM;
+        }
+        if (stopping) {
+            return RoutingState.STOPPING;
+        }
+        if (isFormerMaster()) {
+            return RoutingState.FORMER_MASTER;
+        }
+        return broker.followedMaster()
+                .map(master -> master.answers() ? RoutingState.SLAVE : RoutingState.LONE_SLAVE)
+                .orElse(RoutingState.FENCED);
     }
 
-    @Override
-    public boolean take(ChannelHandlerContext ctx, RemotingCommand request) {
-        Optional<SendRelay> relay = atSwitchover;
-        return atStop.take(ctx, request) || (relay.isPresent() && relay.get().take(ctx, request));
+    private boolean isFormerMaster() {
+        return nowMs.getAsLong() < formerMasterUntilMs;
     }
 
-    /** Holds sends from now on, and forwards them as soon as a master accepts writes. Does not wait. */
+    CompletableFuture<Optional<RemotingCommand>> forward(
+            RequestKind kind, ChannelHandlerContext client, RemotingCommand request) {
+        return relay.forward(kind, client, request).whenComplete((response, failure) -> {
+            // Clients that know the new master still send heartbeats here, and tools look things up.
+            if (response.isPresent() && kind != RequestKind.SESSION && kind != RequestKind.LOOKUP) {
+                quietFromMs = nowMs.getAsLong() + QUIET_MS;
+            }
+        });
+    }
+
+    /** Forwards from now on what clients address to the master, whenever this broker has no permit. Does not wait. */
     public void beginSwitchover() {
-        if (relayMs <= 0 || atStop.isOpen()) {
-            return;
-        }
-        // This broker keeps running, so the relay can wait for clients that send seldom.
-        SendRelay.Limits usual = SendRelay.Limits.DEFAULT;
-        SendRelay relay = new SendRelay(
-                forwarder, masters::current, new SendRelay.Limits(relayMs, usual.keptMs(), usual.maxKept()));
-        relay.open();
-        atSwitchover = Optional.of(relay);
-        relay.start(relayMs);
+        formerMasterUntilMs = nowMs.getAsLong() + relayMs;
+        quietFromMs = nowMs.getAsLong() + QUIET_MS;
+        relay.onRoleChange();
     }
 
-    /** Holds sends while this master resigns, and then forwards them to the next one. */
-    public void holdSendsDuring(Runnable resignation) {
-        if (relayMs <= 0) {
-            resignation.run();
-            return;
+    /** To be called when this broker has another role or master. Does not wait. */
+    public void onRoleChange() {
+        if (isFormerMaster() && (stopping || broker.followedMaster().isPresent())) {
+            sessions.copyAll();
         }
-        atStop.open();
-        try {
-            resignation.run();
-        } finally {
-            relayingAtStop = Optional.of(atStop.start(relayMs));
+        SWEEP_DELAYS_MS.forEach(delayMs -> sweeper.schedule(this::sweep, delayMs, TimeUnit.MILLISECONDS));
+    }
+
+    private void sweep() {
+        relay.onRoleChange();
+        if (!hasPermit.getAsBoolean()) {
+            broker.wakePolls();
         }
     }
 
-    /**
-     * Closes the store without waiting for the ports: the process may be killed soon. If this broker was master, the ports stay
-     * open until its clients have found the next one.
-     */
-    public void closeStoreThenPorts(Runnable closeStore, List<RemotingServer> ports) {
-        Runnable closePorts = () -> ports.forEach(RemotingServer::shutdown);
-        if (relayingAtStop.isEmpty()) {
-            BrokerAgent.daemons("mqagent-ports").newThread(closePorts).start();
-            closeStore.run();
-            return;
+    /** Makes a former master forward everything that needs its store. To be called when it has no permit any more. */
+    public void beginStop() {
+        stopping = isFormerMaster();
+        onRoleChange();
+    }
+
+    /** Whether the ports must stay open for {@link #awaitClientsGone}. */
+    public boolean isStopping() {
+        return stopping;
+    }
+
+    /** Waits until the clients have found the next master, or have had the time for it, and responds to their last requests. */
+    public void awaitClientsGone() throws InterruptedException {
+        while (isFormerMaster() && (nowMs.getAsLong() < quietFromMs || relay.hasPollsAtMaster())) {
+            Thread.sleep(CHECK_MS);
         }
-        ExecutorService forwarding =
-                ClientRequests.forwardAll(ports, new ConsumerRelay(forwarder, masters.other(), offsetQueries));
-        try {
-            closeStore.run();
-            relayingAtStop.get().join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            closePorts.run();
-            forwarding.shutdown();
+        relay.close();
+        for (long waitedMs = 0; waitedMs < Relay.HOLD_MS && !relay.isIdle(); waitedMs += CHECK_MS) {
+            Thread.sleep(CHECK_MS);
         }
     }
 }

@@ -1,18 +1,47 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.broker.client.ConsumerManager;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.body.QueryAssignmentRequestBody;
 import org.apache.rocketmq.remoting.protocol.header.GetConsumerListByGroupResponseBody;
 
 /**
  * Lists each consumer of a group once, where RocketMQ lists it for each connection. After a failover, a consumer reaches the new master
  * both directly and through a Service, a virtual IP or the companion. No consumer would take the queues of its second entry.
  */
-public final class DistinctConsumers implements RPCHook {
+public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
+    /** The broker assigns queues by its own list, so that list loses the forwarded connections that have a direct twin. */
     @Override
-    public void doBeforeRequest(String address, RemotingCommand request) {}
+    public void doBeforeRequest(String address, RemotingCommand request) {
+        if (request.getCode() != RequestCode.QUERY_ASSIGNMENT || request.getBody() == null) {
+            return;
+        }
+        String group = RemotingSerializable.decode(request.getBody(), QueryAssignmentRequestBody.class)
+                .getConsumerGroup();
+        ConsumerGroupInfo members = group == null ? null : consumers.getConsumerGroupInfo(group);
+        if (members != null) {
+            Collection<ClientChannelInfo> connections =
+                    members.getChannelInfoTable().values();
+            Set<String> seen = new HashSet<>();
+            connections.stream()
+                    .filter(client -> !isForwarded(client))
+                    .forEach(client -> seen.add(client.getClientId()));
+            connections.removeIf(client -> isForwarded(client) && !seen.add(client.getClientId()));
+        }
+    }
+
+    private static boolean isForwarded(ClientChannelInfo client) {
+        return ForwardedConnection.isForwarded(client.getChannel());
+    }
 
     @Override
     public void doAfterResponse(String address, RemotingCommand request, RemotingCommand response) {
@@ -21,10 +50,9 @@ public final class DistinctConsumers implements RPCHook {
                 || response.getBody() == null) {
             return;
         }
-        GetConsumerListByGroupResponseBody consumers =
+        GetConsumerListByGroupResponseBody list =
                 RemotingSerializable.decode(response.getBody(), GetConsumerListByGroupResponseBody.class);
-        consumers.setConsumerIdList(
-                consumers.getConsumerIdList().stream().distinct().toList());
-        response.setBody(consumers.encode());
+        list.setConsumerIdList(list.getConsumerIdList().stream().distinct().toList());
+        response.setBody(list.encode());
     }
 }

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.ProxyHeader;
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
 import io.mqcontroller.agent.runtime.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,10 +13,7 @@ import java.security.cert.CertificateException;
 import java.util.HashMap;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
@@ -32,13 +29,9 @@ public final class ProxyForwarder implements Forwarder {
     /** Field of a request that another broker has forwarded, and that is not forwarded once more. */
     private static final String FORWARDED_FIELD = "_mqcPassedOn";
 
-    private static final int MAX_IN_FLIGHT = 65_535;
     private static final AttributeKey<UpstreamConnection> UPSTREAM = AttributeKey.valueOf("mqagent-upstream");
 
     private final Optional<SslContext> tls;
-    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
-    /** Callers fall back on RocketMQ's processors, which must not run on an event loop. */
-    private final Executor callbacks = Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-forwarded"));
 
     /** @param tls empty: the broker connects to others without TLS */
     ProxyForwarder(Optional<SslContext> tls) {
@@ -62,20 +55,8 @@ public final class ProxyForwarder implements Forwarder {
     @Override
     public CompletableFuture<RemotingCommand> forward(
             ChannelHandlerContext ctx, RemotingCommand request, String broker, long timeoutMs) {
-        if (!inFlight.tryAcquire()) {
-            return CompletableFuture.failedFuture(new NotSentException("too many requests are being forwarded"));
-        }
-        CompletableFuture<RemotingCommand> response = new CompletableFuture<>();
-        CompletableFuture<RemotingCommand> result = new CompletableFuture<>();
-        response.orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
-                .whenComplete((received, failure) -> callbacks.execute(() -> {
-                    inFlight.release();
-                    if (failure == null) {
-                        result.complete(received);
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
-                }));
+        CompletableFuture<RemotingCommand> response =
+                new CompletableFuture<RemotingCommand>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         Channel client = ctx.channel();
         try {
             InetSocketAddress address = HostPort.resolve(broker).get(0);
@@ -84,7 +65,7 @@ public final class ProxyForwarder implements Forwarder {
         } catch (IOException | RejectedExecutionException e) {
             response.completeExceptionally(new NotSentException("cannot connect to " + broker + ": " + e.getMessage()));
         }
-        return result;
+        return response;
     }
 
     private void send(

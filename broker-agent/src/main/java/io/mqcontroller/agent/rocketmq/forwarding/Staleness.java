@@ -19,10 +19,10 @@ public record Staleness(Supplier<AgentStatus> status, StoreRoleSwitch roles, Bro
         return now == null || !isMember(now) || !hasTables;
     }
 
-    /** Whether RocketMQ still takes this broker for the master, though it was replaced and has nobody to follow. */
+    /** Whether this broker has no role, or RocketMQ still takes it for the master although it was replaced. */
     public boolean ofRole() {
         AgentStatus now = status.get();
-        return roles.leading() != null && now.master() == 0 && !isMember(now);
+        return roles.leading() == null ? roles.following() == null : now.master() == 0 && !isMember(now);
     }
 
     /** Of the SyncStateSet, as far as the agent knows. */

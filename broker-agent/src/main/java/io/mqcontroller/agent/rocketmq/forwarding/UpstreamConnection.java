@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
@@ -17,20 +18,28 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.remoting.netty.NettyDecoder;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/** Carries the forwarded requests of one client to one broker. It runs on the client's event loop, and ends after the client's channel. */
+/** Carries requests between one client and one broker, both ways. It runs on the client's event loop, and ends after the client's channel. */
 final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private static final int CONNECT_TIMEOUT_MS = 2_000;
+    /** As long as a broker waits for a client's response. */
+    private static final long CLIENT_TIMEOUT_MS = 10_000;
+
+    private static final List<Integer> POLLS = RequestKind.codesOf(RequestKind::isPoll);
 
     private final InetSocketAddress broker;
+    private final Channel client;
     private final Channel channel;
+    private final Set<Integer> pendingPolls = new HashSet<>();
     private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
     private final List<RemotingCommand> unsent = new ArrayList<>();
     private State state = State.CONNECTING;
@@ -46,6 +55,7 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
 
     UpstreamConnection(Channel client, InetSocketAddress broker, ProxyHeader header, Optional<SslContext> tls) {
         this.broker = broker;
+        this.client = client;
         ChannelFuture connect = new Bootstrap()
                 .group(client.eventLoop())
                 .channel(client.getClass())
@@ -56,14 +66,14 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         channel = connect.channel();
         connect.addListener(connected -> {
             if (connected.isSuccess()) {
-                begin(client, header, tls);
+                begin(header, tls);
             } else {
                 end();
             }
         });
     }
 
-    private void begin(Channel client, ProxyHeader header, Optional<SslContext> tls) {
+    private void begin(ProxyHeader header, Optional<SslContext> tls) {
         ChannelFutureListener clientClosed = closed -> closeWhenIdle();
         channel.closeFuture().addListener(closed -> {
             client.closeFuture().removeListener(clientClosed);
@@ -124,6 +134,9 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         pending.put(request.getOpaque(), response);
+        if (POLLS.contains(request.getCode())) {
+            pendingPolls.add(request.getOpaque());
+        }
         response.whenComplete((received, failure) -> channel.eventLoop().execute(() -> forget(request)));
         if (state == State.OPEN) {
             write(request);
@@ -138,15 +151,19 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
 
     private void forget(RemotingCommand request) {
         pending.remove(request.getOpaque());
+        pendingPolls.remove(request.getOpaque());
         if (closesWhenIdle) {
             closeWhenIdle();
         }
     }
 
-    /** A client may close its connection right after a one-way request, which is still to be forwarded. */
+    /**
+     * Waits for all requests but polls, which would keep a consumer registered that has left. A client may close its connection right
+     * after a one-way request, which is still to be forwarded.
+     */
     void closeWhenIdle() {
         closesWhenIdle = true;
-        if (pending.isEmpty()) {
+        if (pending.size() == pendingPolls.size()) {
             channel.close();
         }
     }
@@ -155,7 +172,24 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         if (message instanceof RemotingCommand response && response.isResponseType()) {
             Optional.ofNullable(pending.get(response.getOpaque())).ifPresent(waiting -> waiting.complete(response));
+        } else if (message instanceof RemotingCommand request) {
+            callClient(ctx, request);
         }
+    }
+
+    /** Delivers a reply, a transaction check or a notice of the master. */
+    private void callClient(ChannelHandlerContext ctx, RemotingCommand request) {
+        RemotingCommand copy = RemotingCommand.createRequestCommand(request.getCode(), null);
+        copy.setExtFields(request.getExtFields());
+        copy.setBody(request.getBody());
+        if (request.isOnewayRPC()) {
+            copy.markOnewayRPC();
+            client.writeAndFlush(copy);
+            return;
+        }
+        ClientCalls.of(client)
+                .call(copy, CLIENT_TIMEOUT_MS)
+                .thenAccept(received -> WriteAnswers.send(ctx, request, received));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -99,7 +100,8 @@ class ProxyForwarderTest {
     }
 
     private static void respond(Received to) {
-        SendRelay.answer(to.ctx(), to.request(), RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, "stored"));
+        WriteAnswers.send(
+                to.ctx(), to.request(), RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, "stored"));
     }
 
     private static SocketAddress bornHost(Received received, boolean fromReplica) {

@@ -1,0 +1,56 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
+import io.mqcontroller.agent.rocketmq.forwarding.RoutedBroker;
+import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.jspecify.annotations.NullMarked;
+
+/** Presents a RocketMQ broker to the request router. */
+@NullMarked
+record RoutedRocketMq(
+        BrokerController broker,
+        Supplier<String> address,
+        Supplier<CommitRule> rule,
+        Staleness staleness,
+        Supplier<Optional<String>> otherMaster)
+        implements RoutedBroker {
+    @Override
+    public String ownAddress() {
+        return address.get();
+    }
+
+    @Override
+    public boolean hasMinimum() {
+        return rule.get().hasMinimum();
+    }
+
+    @Override
+    public Optional<FollowedMaster> followedMaster() {
+        return staleness.tables().master();
+    }
+
+    @Override
+    public Optional<String> lookUpMaster() {
+        return otherMaster.get();
+    }
+
+    @Override
+    public boolean hasStaleOffsets() {
+        return staleness.ofOffsets();
+    }
+
+    @Override
+    public boolean hasStaleLog() {
+        return staleness.ofRole();
+    }
+
+    @Override
+    public void wakePolls() {
+        ClientInternals.wakePolls(broker);
+    }
+}

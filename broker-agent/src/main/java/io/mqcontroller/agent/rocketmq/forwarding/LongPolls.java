@@ -1,0 +1,72 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.util.AttributeKey;
+import java.util.Map;
+import org.apache.rocketmq.common.sysflag.PullSysFlag;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+
+/** Ends long polls so that consumers poll again immediately. After an error they wait 1 to 3 s, and without a response 30 s. */
+@NullMarked
+public final class LongPolls {
+    private static final AttributeKey<Boolean> RESETS = AttributeKey.valueOf("mqagent-resets");
+    private static final String REMARK = "the master is changing; poll again";
+
+    private LongPolls() {}
+
+    /** The response "no message yet". A pull that does not wait would take that for the end of its queue, so it is rejected. */
+    public static RemotingCommand emptyResponse(RequestKind kind, RemotingCommand poll) {
+        String offset = RequestKind.field(poll, "queueOffset");
+        return switch (kind) {
+            case PULL ->
+                waits(poll)
+                        ? response(
+                                ResponseCode.PULL_RETRY_IMMEDIATELY,
+                                Map.of(
+                                        "nextBeginOffset",
+                                        offset,
+                                        "minOffset",
+                                        "0",
+                                        "maxOffset",
+                                        offset,
+                                        "suggestWhichBrokerId",
+                                        "0"))
+                        : WriteAnswers.refused(poll);
+            case POP_NOTICE -> response(ResponseCode.SUCCESS, Map.of("hasMsg", "false"));
+            default ->
+                response(
+                        ResponseCode.POLLING_TIMEOUT,
+                        Map.of("popTime", "0", "invisibleTime", "0", "reviveQid", "0", "restNum", "0"));
+        };
+    }
+
+    /**
+     * Makes the kernel reset this connection when the broker dies. The Java client 4.9 fails its pending pulls at a reset, but leaves
+     * them to their timeout at an orderly close.
+     */
+    static void resetOnClose(Channel channel) {
+        if (channel.attr(RESETS).get() == null) {
+            channel.attr(RESETS).set(true);
+            channel.eventLoop().execute(() -> {
+                if (channel.isActive()) {
+                    channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                }
+            });
+        }
+    }
+
+    private static boolean waits(RemotingCommand pull) {
+        String flags = RequestKind.field(pull, "sysFlag");
+        return flags.matches("\\d{1,9}") && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
+    }
+
+    private static RemotingCommand response(int code, Map<String, String> fields) {
+        RemotingCommand response = RemotingCommand.createResponseCommand(code, REMARK);
+        fields.forEach(response::addExtField);
+        return response;
+    }
+}

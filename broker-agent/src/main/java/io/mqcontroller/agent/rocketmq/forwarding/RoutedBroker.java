@@ -1,0 +1,27 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells the router about the broker's role and the condition of its data. For any thread; only the lookup may block. */
+@NullMarked
+public interface RoutedBroker {
+    String ownAddress();
+
+    boolean hasMinimum();
+
+    Optional<FollowedMaster> followedMaster();
+
+    /** Asks for the master; empty unless it is another broker. */
+    Optional<String> lookUpMaster();
+
+    /** Whether the consumer offsets may be far behind those of the group. */
+    boolean hasStaleOffsets();
+
+    /** Whether consumers may have read past this commit log. RocketMQ would put them back to its end. */
+    boolean hasStaleLog();
+
+    /** Makes RocketMQ process all pulls and pops that it holds. */
+    void wakePolls();
+}

@@ -1,0 +1,132 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks how a former master holds, forwards and retries sends. */
+@NullMarked
+class RelayTest extends RoutingFixture {
+    @BeforeEach
+    void giveUpTheRole() {
+        forwarding.beginSwitchover();
+    }
+
+    private static RemotingCommand send() {
+        return request(RequestCode.SEND_MESSAGE_V2);
+    }
+
+    @Test
+    void heldSendsAreForwardedInOrder() throws Exception {
+        List<RemotingCommand> sends = List.of(arrive(send()), arrive(send()), arrive(send()));
+        assertTrue(responses.isEmpty());
+        listedMaster = Optional.of(MASTER);
+        for (RemotingCommand send : sends) {
+            Forwarded sent = next(forwarded);
+            assertSame(send, sent.request());
+            sent.respond(ResponseCode.SUCCESS);
+            RemotingCommand response = next(responses);
+            assertTrue(response.isResponseType());
+            assertEquals(send.getOpaque(), response.getOpaque());
+            assertEquals(MASTER, response.getExtFields().get(Relay.RELAYED_FIELD));
+        }
+    }
+
+    @Test
+    void aRejectedSendGoesToTheMasterOfANewLookup() throws Exception {
+        listedMaster = Optional.of("10.0.0.3:10911");
+        arrive(send());
+        Forwarded first = next(forwarded);
+        listedMaster = Optional.of(MASTER);
+        first.respond(REFUSED);
+        Forwarded second = next(forwarded);
+        assertEquals(MASTER, second.broker());
+        second.response().completeExceptionally(new Forwarder.NotSentException("cannot connect"));
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+    }
+
+    @Test
+    void aSwitchoverThatIsCalledOffReturnsSendsToThisBroker() throws Exception {
+        arrive(send());
+        permit.grantWithoutEnd(1);
+        assertEquals(ownAddress(), next(forwarded).broker());
+    }
+
+    @Test
+    void aSendThatMayBeStoredIsNotRepeated() throws Exception {
+        follow(true);
+        arrive(send());
+        next(forwarded).response().completeExceptionally(new IOException("connection lost"));
+        assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
+        assertTrue(forwarded.isEmpty());
+    }
+
+    @Test
+    void withoutAMasterSendsAreRejectedAtTheDeadlineAndThenImmediately() throws Exception {
+        RemotingCommand oneWay = send();
+        oneWay.markOnewayRPC();
+        arrive(oneWay);
+        RemotingCommand held = arrive(send());
+        nowMs.set(Relay.HOLD_MS);
+        assertEquals(held.getOpaque(), next(responses).getOpaque());
+        assertEquals(REFUSED, codeFor(send()));
+        assertTrue(responses.isEmpty());
+    }
+
+    @Test
+    void aMasterThatNeverBeginsIsNotAwaitedLongerThanAClientWaits() throws Exception {
+        follow(true);
+        arrive(send());
+        Forwarded sent = next(forwarded);
+        nowMs.set(Relay.HOLD_MS);
+        sent.respond(REFUSED);
+        assertEquals(REFUSED, next(responses).getCode());
+    }
+
+    @Test
+    void theQueueIsBounded() throws Exception {
+        for (int i = 0; i < Relay.MAX_SENDS; i++) {
+            arrive(send());
+        }
+        assertTrue(responses.isEmpty());
+        assertEquals(REFUSED, codeFor(send()));
+        nowMs.set(Relay.HOLD_MS);
+    }
+
+    @Test
+    void anOrdinarySlaveRejectsSends() throws Exception {
+        follow(true);
+        nowMs.set(RELAY_MS);
+        assertEquals(REFUSED, codeFor(send()));
+    }
+
+    @Test
+    void aStoppingBrokerLeavesNoRequestUnanswered() throws Exception {
+        forwarding.beginStop();
+        nowMs.set(RELAY_MS);
+        FutureTask<Boolean> sending = new FutureTask<>(() -> {
+            for (int i = 0; i < 2_000; i++) {
+                arrive(send());
+            }
+            return true;
+        });
+        arrive(send());
+        new Thread(sending).start();
+        forwarding.awaitClientsGone();
+        sending.get();
+        await().until(() -> responses.size() == 2_001);
+    }
+}

@@ -1,0 +1,188 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import java.util.List;
+import java.util.Optional;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks where the requests of consumers go. */
+@NullMarked
+class RequestRouterTest extends RoutingFixture {
+    @ParameterizedTest
+    @EnumSource
+    void aMasterServesEverythingEvenRightAfterASwitchover(RequestKind kind) throws Exception {
+        forwarding.beginSwitchover();
+        permit.grantWithoutEnd(3);
+        assertEquals(Route.SERVE, kind.routeIn(RoutingState.MASTER));
+        for (int code : kind.codes()) {
+            assertEquals(ResponseCode.SUCCESS, codeFor(request(code)));
+            assertEquals(ResponseCode.SUCCESS, codeFor(ProxyForwarder.copyOf(request(code))));
+        }
+    }
+
+    /** Two brokers that take each other for the master would pass it to and fro. */
+    @Test
+    void noRequestIsForwardedTwice() throws Exception {
+        forwarding.beginSwitchover();
+        follow(true);
+        for (int code : RequestKind.codesOf(kind -> kind != RequestKind.SESSION)) {
+            assertEquals(REFUSED, codeFor(ProxyForwarder.copyOf(request(code))));
+        }
+        assertTrue(servedHere.isEmpty());
+    }
+
+    @Test
+    void progressIsHeldDuringASwitchover() throws Exception {
+        forwarding.beginSwitchover();
+        List<Integer> codes = RequestKind.codesOf(RequestKind::changesProgress);
+        for (int code : codes) {
+            arrive(request(code));
+        }
+        assertTrue(responses.isEmpty());
+        follow(false);
+        for (int code : codes) {
+            assertEquals(code, next(forwarded).request().getCode());
+        }
+    }
+
+    @Test
+    void aSlaveServesPullsOnlyIfItIsOpenToConsumers() throws Exception {
+        follow(true);
+        assertEquals(ResponseCode.SUCCESS, codeFor(longPull()));
+        closedToConsumers = true;
+        assertSame(arrive(longPull()), next(forwarded).request());
+        assertEquals(
+                ResponseCode.SYSTEM_BUSY,
+                codeFor(request(RequestCode.PULL_MESSAGE, "consumerGroup", MixAll.TOOLS_CONSUMER_GROUP)));
+    }
+
+    @Test
+    void aPullWaitsUntilTheMasterKnowsItsConsumer() throws Exception {
+        follow(true);
+        closedToConsumers = true;
+        arrive(longPull());
+        next(forwarded).respond(ResponseCode.SUBSCRIPTION_NOT_EXIST);
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+    }
+
+    @Test
+    void aPullThatFindsNoMasterKeepsItsOffset() throws Exception {
+        stale = true;
+        arrive(longPull());
+        arrive(request(RequestCode.PULL_MESSAGE, "sysFlag", "0"));
+        nowMs.set(Relay.HOLD_MS);
+        PullMessageResponseHeader empty = next(responses).decodeCommandCustomHeader(PullMessageResponseHeader.class);
+        assertEquals(17, empty.getNextBeginOffset());
+        assertEquals(REFUSED, next(responses).getCode());
+    }
+
+    @Test
+    void aRoleChangeEndsThePollsHereAndAtAReplacedMaster() throws Exception {
+        follow(true);
+        arrive(request(RequestCode.POP_MESSAGE));
+        next(forwarded);
+        followed = Optional.of(new FollowedMaster("10.0.0.3:10911", false));
+        forwarding.onRoleChange();
+        assertEquals(ResponseCode.POLLING_TIMEOUT, next(responses).getCode());
+        await().until(() -> sweeps.get() > 0);
+    }
+
+    @Test
+    void aHeldPopDeliversOnlyWithAPermit() throws Exception {
+        NettyRequestProcessor woken = router.beforeWoken(RequestKind.POP, this);
+        RemotingCommand pop = request(RequestCode.POP_MESSAGE);
+        assertEquals(
+                ResponseCode.POLLING_TIMEOUT, woken.processRequest(client, pop).getCode());
+        permit.grantWithoutEnd(1);
+        assertEquals(ResponseCode.SUCCESS, woken.processRequest(client, pop).getCode());
+    }
+
+    @Test
+    void withoutAMasterASlaveDeliversButConfirmsAndGrantsNothing() throws Exception {
+        follow(false);
+        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.POP_MESSAGE)));
+        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.QUERY_CONSUMER_OFFSET)));
+        assertEquals(ResponseCode.SUCCESS, codeWithoutMaster(request(RequestCode.UPDATE_CONSUMER_OFFSET)));
+        assertEquals(REFUSED, codeWithoutMaster(request(RequestCode.ACK_MESSAGE)));
+        assertEquals(REFUSED, codeWithoutMaster(request(RequestCode.LOCK_BATCH_MQ)));
+        assertEquals(
+                ResponseCode.POLLING_TIMEOUT, codeWithoutMaster(request(RequestCode.POP_MESSAGE, "order", "true")));
+    }
+
+    private int codeWithoutMaster(RemotingCommand request) throws Exception {
+        arrive(request);
+        Forwarded sent = next(forwarded);
+        nowMs.addAndGet(Relay.HOLD_MS);
+        sent.respond(REFUSED);
+        return next(responses).getCode();
+    }
+
+    @Test
+    void staleOffsetsAreNeverServed() throws Exception {
+        stale = true;
+        arrive(request(RequestCode.QUERY_CONSUMER_OFFSET));
+        follow(false);
+        next(forwarded).respond(REFUSED);
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+        assertTrue(servedHere.isEmpty());
+    }
+
+    /** The C++ client takes a timeout for "no offset", and asks where the queue ends. */
+    @Test
+    void aConsumerThatGotNoOffsetIsNotToldWhereItsQueueEnds() throws Exception {
+        stale = true;
+        arrive(request(RequestCode.QUERY_CONSUMER_OFFSET, "queueId", "1"));
+        nowMs.set(Relay.QUERY_HOLD_MS);
+        for (int code : RequestKind.STARTING_POINT.codes()) {
+            await().until(() -> codeFor(request(code, "queueId", "1")) == ResponseCode.SYSTEM_BUSY);
+            assertEquals(ResponseCode.SUCCESS, codeFor(request(code, "queueId", "2")));
+        }
+        assertTrue(responses.isEmpty());
+        nowMs.addAndGet(UnansweredQueries.STARTING_POINT_REJECTED_MS);
+        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.GET_MAX_OFFSET, "queueId", "1")));
+    }
+
+    @Test
+    void theNextMasterLearnsOfAClientAndOfItsDeparture() throws Exception {
+        RemotingCommand heartbeat = arrive(request(RequestCode.HEART_BEAT));
+        forwarding.beginSwitchover();
+        follow(true);
+        forwarding.onRoleChange();
+        assertSame(heartbeat, next(forwarded).request());
+        nowMs.set(RELAY_MS);
+        assertSame(
+                arrive(request(RequestCode.UNREGISTER_CLIENT)), next(forwarded).request());
+
+        forwarding.beginSwitchover();
+        forwarding.onRoleChange();
+        assertSame(arrive(request(RequestCode.ACK_MESSAGE)), next(forwarded).request(), "no stale heartbeat");
+    }
+
+    @Test
+    void aStoppingBrokerEndsTheForwardedPollsBeforeItExits() throws Exception {
+        forwarding.beginSwitchover();
+        forwarding.beginStop();
+        listedMaster = Optional.of(MASTER);
+        arrive(longPull());
+        next(forwarded);
+        nowMs.set(RELAY_MS);
+        forwarding.awaitClientsGone();
+        assertEquals(ResponseCode.PULL_RETRY_IMMEDIATELY, next(responses).getCode());
+    }
+}

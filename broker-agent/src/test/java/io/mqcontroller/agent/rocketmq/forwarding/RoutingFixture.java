@@ -1,0 +1,154 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
+import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import io.mqcontroller.agent.spi.WritePermit;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+
+/** Surrounds a router with a client, a local processor, a master and a clock that the test controls. */
+@NullMarked
+abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
+    static final String MASTER = "10.0.0.2:10911";
+    static final long RELAY_MS = 35_000;
+    static final int REFUSED = ResponseCode.SERVICE_NOT_AVAILABLE;
+
+    final WritePermit permit = new WritePermit();
+    final WritesInProgress writes = new WritesInProgress(permit);
+    final AtomicLong nowMs = new AtomicLong();
+    final AtomicInteger sweeps = new AtomicInteger();
+    final BlockingQueue<RemotingCommand> responses = new LinkedBlockingQueue<>();
+    final BlockingQueue<RemotingCommand> servedHere = new LinkedBlockingQueue<>();
+    final BlockingQueue<Forwarded> forwarded = new LinkedBlockingQueue<>();
+    final ClientForwarding forwarding = new ClientForwarding(
+            this,
+            writes::mayBegin,
+            (client, request, broker, timeoutMs) -> {
+                Forwarded sent = new Forwarded(request, broker, new CompletableFuture<>());
+                forwarded.add(sent);
+                return sent.response();
+            },
+            RELAY_MS,
+            nowMs::get);
+    final RequestRouter router = forwarding.router(writes);
+    final ChannelHandlerContext client = new EmbeddedChannel(new ChannelInboundHandlerAdapter()) {
+        @Override
+        public ChannelFuture writeAndFlush(Object response) {
+            responses.add((RemotingCommand) response);
+            return newSucceededFuture();
+        }
+    }.pipeline().firstContext();
+
+    volatile Optional<FollowedMaster> followed = Optional.empty();
+    volatile Optional<String> listedMaster = Optional.empty();
+    volatile boolean stale;
+    volatile boolean closedToConsumers;
+
+    record Forwarded(RemotingCommand request, String broker, CompletableFuture<RemotingCommand> response) {
+        void respond(int code) {
+            response.complete(RemotingCommand.createResponseCommand(code, null));
+        }
+    }
+
+    void follow(boolean responds) {
+        followed = Optional.of(new FollowedMaster(MASTER, responds));
+    }
+
+    /** @param fields names and values in turn */
+    static RemotingCommand request(int code, String... fields) {
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        for (int i = 0; i < fields.length; i += 2) {
+            request.addExtField(fields[i], fields[i + 1]);
+        }
+        return request;
+    }
+
+    static RemotingCommand longPull() {
+        return request(RequestCode.PULL_MESSAGE, "sysFlag", "2", "queueOffset", "17");
+    }
+
+    RemotingCommand arrive(RemotingCommand request) throws Exception {
+        RequestKind kind = Arrays.stream(RequestKind.values())
+                .filter(row -> row.codes().contains(request.getCode()))
+                .findFirst()
+                .orElseThrow();
+        NettyRequestProcessor processor = kind.storesMessage()
+                ? new PermittedProcessor(this, writes, new AnswerGate(writes), router.holderOf(kind))
+                : router.before(kind, this);
+        Optional.ofNullable(processor.processRequest(client, request)).ifPresent(responses::add);
+        return request;
+    }
+
+    int codeFor(RemotingCommand request) throws Exception {
+        arrive(request);
+        return next(responses).getCode();
+    }
+
+    static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+        return Objects.requireNonNull(queue.poll(60, TimeUnit.SECONDS), "nothing arrived");
+    }
+
+    @Override
+    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+        servedHere.add(request);
+        return RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+    }
+
+    @Override
+    public boolean rejectRequest() {
+        return closedToConsumers;
+    }
+
+    @Override
+    public String ownAddress() {
+        return "10.0.0.1:10911";
+    }
+
+    @Override
+    public boolean hasMinimum() {
+        return true;
+    }
+
+    @Override
+    public Optional<FollowedMaster> followedMaster() {
+        return followed;
+    }
+
+    @Override
+    public Optional<String> lookUpMaster() {
+        return listedMaster;
+    }
+
+    @Override
+    public boolean hasStaleOffsets() {
+        return stale;
+    }
+
+    @Override
+    public boolean hasStaleLog() {
+        return stale;
+    }
+
+    @Override
+    public void wakePolls() {
+        sweeps.incrementAndGet();
+    }
+}

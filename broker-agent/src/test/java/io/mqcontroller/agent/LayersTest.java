@@ -85,6 +85,7 @@ class LayersTest {
                         "",
                         ".resend",
                         ".consumers",
+                        ".order",
                         ".forwarding",
                         ".fencing",
                         ".replication",

@@ -24,6 +24,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
+import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
@@ -84,6 +85,7 @@ final class AgentAssembly {
     private final ConfirmedHaService replication;
     private final HeldWrites held;
     private final BrokerTables tables;
+    private final ConsumerClaims claims;
     private final StoreRoleSwitch roles;
     private final ConsumerRewind consumers;
     private final StoreHealth health;
@@ -124,6 +126,7 @@ final class AgentAssembly {
                         .compareNow());
         replication =
                 new ConfirmedHaService(this::checkSlavesSoon, this::logOf, this::isInSyncStateSet, tables.topicGuard());
+        claims = new ConsumerClaims(broker, tables::replicate);
         held = new HeldWrites(
                 () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -136,8 +139,8 @@ final class AgentAssembly {
                 store,
                 replication,
 new BrokerRoleSteps(
-                        broker, writes, services, tables, virtualIp, routes, consumers, replication, smallFiles));
-        forwarding = new ClientForwarding(
+                        broker, writes, services, tables, claims, virtualIp, routes, consumers, replication, smallFiles));
+forwarding = new ClientForwarding(
                 new RoutedRocketMq(
                         broker,
                         ownAddress,
@@ -277,7 +280,7 @@ new BrokerRoleSteps(
         consumers.serveAt(broker.getRemotingServer());
         consumers.serveAt(broker.getFastRemotingServer());
         RequestRouting routing = new RequestRouting(broker, tables);
-        routing.routeClientRequests(writes, forwarding.router(writes));
+        routing.routeClientRequests(writes, forwarding.router(writes), claims);
         routing.serveResends(writes);
         routing.admitWrites(held, writes, replication::commitRule);
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());

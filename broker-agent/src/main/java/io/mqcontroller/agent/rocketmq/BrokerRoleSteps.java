@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
+import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -18,6 +19,7 @@ record BrokerRoleSteps(
         WritesInProgress writes,
         MasterServices services,
         BrokerTables tables,
+        ConsumerClaims claims,
         VirtualIp virtualIp,
         RouteHandover routes,
         ConsumerRewind consumers,
@@ -37,7 +39,10 @@ record BrokerRoleSteps(
 
     @Override
     public void replicateMetadataFrom(Optional<String> masterAddress) {
-        tables.follow(
+        if (masterAddress.isPresent()) {
+claims.follow();
+}
+tables.follow(
                 masterAddress.orElse(null),
                 start -> replication.whenMasterIsAccepted(masterAddress.orElseThrow(), start));
     }
@@ -45,6 +50,7 @@ record BrokerRoleSteps(
     @Override
     public void prepareMasterServices() {
         consumers.onPromotion();
+        claims.lead();
         services.prepare();
     }
 

@@ -19,6 +19,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
+import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
 import io.mqcontroller.agent.rocketmq.queues.QueueDeletionHook;
@@ -51,7 +52,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     private static final int MAX_WAITING_AT_STOP = 65_535;
 
     /** Puts the router before RocketMQ's processors. */
-    void routeClientRequests(WritesInProgress writes, RequestRouter router) {
+    void routeClientRequests(WritesInProgress writes, RequestRouter router, ConsumerClaims claims) {
         AnswerGate gate = new AnswerGate(writes);
         PermittedSendProcessor sends =
                 new PermittedSendProcessor(broker, writes, gate, router.holderOf(RequestKind.SEND));
@@ -61,6 +62,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             replace(kind.codes(), (local, threads) -> switch (kind) {
                 case SEND -> sends;
                 case OTHER_WRITE -> new PermittedProcessor(local, writes, gate, router.holderOf(kind));
+                case POP, ORDERED_POP, ACK, CLAIM -> router.before(kind, claims.confirming(kind, local));
                 case ADMIN -> local;
                 default -> router.before(kind, local);
             });

@@ -27,6 +27,12 @@ public enum BrokerState {
     COMPACTION_LOGS(REPLICATED, "compaction", "CompactionPositionMgr"),
     TOPICS(REPLICATED, "config/topics.json config/topics", "TopicConfigManager"),
     STATIC_TOPICS(REPLICATED, "config/topicQueueMapping.json", "TopicQueueMappingManager"),
+    /** In memory only. A promotion renews them. */
+    QUEUE_LOCKS(REPLICATED, "", "RebalanceLockManager"),
+    /** A slave keeps it in memory only. */
+    FIFO_STATE(REPLICATED, "config/consumerOrderInfo.json", "ConsumerOrderInfoManager QueueLevelConsumerManager"),
+    /** In memory only. */
+    LITE_SUBSCRIPTIONS(REPLICATED, "", "LiteSubscriptionRegistryImpl SubscriberWrapper LiteEventDispatcher"),
     /** With their retry policies and read bans. */
     GROUPS(REPLICATED, "config/subscriptionGroup.json config/subscriptionGroups", "SubscriptionGroupManager"),
     /** With pending resets, and the positions of the transaction check and of pop revival. A truncation moves those back. */
@@ -71,9 +77,6 @@ public enum BrokerState {
     LONG_POLLS(REESTABLISHED, "", "PullRequestHoldService PopLongPollingService PopLiteLongPollingService"),
     /** Clients of a proxy fall back to the group's consumer offset. */
     BROADCAST_OFFSETS(REESTABLISHED, "", "BroadcastOffsetManager BroadcastOffsetStore"),
-    QUEUE_LOCKS(REESTABLISHED, "", "RebalanceLockManager"),
-    FIFO_STATE(REESTABLISHED, "config/consumerOrderInfo.json", "ConsumerOrderInfoManager QueueLevelConsumerManager"),
-    LITE_SUBSCRIPTIONS(REESTABLISHED, "", "LiteSubscriptionRegistryImpl SubscriberWrapper LiteEventDispatcher"),
 
     /** A rebuild keeps it. */
     IDENTITY(LOCAL, "brokerIdentity", ""),

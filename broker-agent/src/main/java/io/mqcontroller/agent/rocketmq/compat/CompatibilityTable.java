@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.common.KeyBuilder;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.PopAckConstants;
 import org.apache.rocketmq.common.constant.HAProxyConstants;
@@ -47,6 +48,9 @@ public final class CompatibilityTable {
     public static final int DELETE_GROUP_LIST = 5003;
     public static final int UPDATE_GROUP_LIST = 225;
 
+    /** The names of the light message queues of Lite topics begin with this. */
+    static final String LITE_QUEUE_PREFIX = "%LMQ%$";
+
     private static final String STORE = "store/DefaultMessageStore";
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
     private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
@@ -65,6 +69,10 @@ public final class CompatibilityTable {
     private static final String LITE_POP_POLLING = "broker/longpolling/PopLiteLongPollingService";
     private static final String LITE_POP_PROCESSOR = "broker/processor/PopLiteMessageProcessor";
     private static final String PROCESSOR = "remoting/netty/NettyRequestProcessor";
+    private static final String LOCKS = "broker/client/rebalance/RebalanceLockManager";
+    private static final String LITE_SUBSCRIPTIONS = "broker/lite/LiteSubscriptionRegistryImpl";
+    private static final String LITE_SUBSCRIPTION = "common/lite/LiteSubscription";
+    private static final String STRING = "Ljava/lang/String;";
     private static final String SERVER = "remoting/netty/NettyRemotingServer";
     private static final String REQUESTS = "remoting/protocol/RequestCode";
     private static final String RESPONSES = "remoting/protocol/ResponseCode";
@@ -175,6 +183,24 @@ public final class CompatibilityTable {
         WOKEN_LITE_POPS(LITE_POP_POLLING, "processor", type(PROCESSOR), Trait.LITE_TOPICS),
         WAKE_LITE_POP(
                 LITE_POP_POLLING, "wakeUp", "(" + type("broker/longpolling/PopRequest") + ")Z", Trait.LITE_TOPICS),
+        QUEUE_LOCKS(LOCKS, "mqLockTable", "Ljava/util/concurrent/ConcurrentMap;"),
+        LOCK_HOLDER(LOCKS + "$LockEntry", "clientId", STRING),
+        LOCK_EXPIRED(LOCKS + "$LockEntry", "isExpired", "()Z"),
+        FIFO_BATCHES(BROKER, "consumerOrderInfoManager", Requirement.ANY_TYPE),
+        LITE_BATCHES(LITE_POP_PROCESSOR, "consumerOrderInfoManager", Requirement.ANY_TYPE, Trait.LITE_TOPICS),
+        LITE_REGISTRY(
+                BROKER, "liteSubscriptionRegistry", type("broker/lite/LiteSubscriptionRegistry"), Trait.LITE_TOPICS),
+        LITE_CLIENTS(
+                LITE_SUBSCRIPTIONS, "client2Subscription", "Ljava/util/concurrent/ConcurrentMap;", Trait.LITE_TOPICS),
+        SUBSCRIBE_LITE(
+                LITE_SUBSCRIPTIONS,
+                "addCompleteSubscription",
+                "(" + STRING.repeat(3) + "Ljava/util/Set;J)V",
+                Trait.LITE_TOPICS),
+        UNSUBSCRIBE_LITE(LITE_SUBSCRIPTIONS, "removeCompleteSubscription", "(" + STRING + ")V", Trait.LITE_TOPICS),
+        LITE_GROUP(LITE_SUBSCRIPTION, "group", STRING, Trait.LITE_TOPICS),
+        LITE_PARENT(LITE_SUBSCRIPTION, "topic", STRING, Trait.LITE_TOPICS),
+        LITE_QUEUES(LITE_SUBSCRIPTION, "liteTopicSet", "Ljava/util/Set;", Trait.LITE_TOPICS),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
         TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"));
@@ -436,6 +462,9 @@ public final class CompatibilityTable {
             constant(TIMER, "TIMER_OUT_MS", TimerMessageStore.TIMER_OUT_MS),
             constant("common/PopAckConstants", "REVIVE_GROUP", PopAckConstants.REVIVE_GROUP),
             constant(NAMES, "ALL_ACK_IN_SYNC_STATE_SET", MixAll.ALL_ACK_IN_SYNC_STATE_SET),
+            constant("common/KeyBuilder", "POP_ORDER_REVIVE_QUEUE", KeyBuilder.POP_ORDER_REVIVE_QUEUE),
+            constant("common/lite/LiteUtil", "LITE_TOPIC_PREFIX", LITE_QUEUE_PREFIX)
+                    .onlyWith(Trait.LITE_TOPICS),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),

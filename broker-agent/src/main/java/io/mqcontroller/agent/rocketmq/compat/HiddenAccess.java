@@ -47,9 +47,9 @@ final class HiddenAccess {
         }
     }
 
-    static void call(Hidden method, Object target, Object... arguments) {
+    static Object call(Hidden method, Object target, Object... arguments) {
         try {
-            ((Method) handle(method)).invoke(target, arguments);
+            return ((Method) handle(method)).invoke(target, arguments);
         } catch (IllegalAccessException e) {
             throw unusable(method, e);
         } catch (InvocationTargetException e) {

@@ -12,14 +12,14 @@ import org.jspecify.annotations.NullMarked;
 
 /** Ends long polls so that consumers poll again immediately. After an error they wait 1 to 3 s, and without a response 30 s. */
 @NullMarked
-public final class LongPolls {
+final class LongPolls {
     private static final AttributeKey<Boolean> RESETS = AttributeKey.valueOf("mqagent-resets");
     private static final String REMARK = "the master is changing; poll again";
 
     private LongPolls() {}
 
     /** The response "no message yet". A pull that does not wait would take that for the end of its queue, so it is rejected. */
-    public static RemotingCommand emptyResponse(RequestKind kind, RemotingCommand poll) {
+    static RemotingCommand emptyResponse(RequestKind kind, RemotingCommand poll) {
         String offset = RequestKind.field(poll, "queueOffset");
         return switch (kind) {
             case PULL ->

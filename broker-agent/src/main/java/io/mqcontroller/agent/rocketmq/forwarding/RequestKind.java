@@ -86,7 +86,7 @@ public enum RequestKind {
     }
 
     /** The kind of a request with one of this kind's codes. */
-    RequestKind refinedBy(RemotingCommand request) {
+    public RequestKind refinedBy(RemotingCommand request) {
         return switch (this) {
             case POP -> Boolean.parseBoolean(field(request, "order")) ? ORDERED_POP : this;
             case PULL -> field(request, "consumerGroup").equals(MixAll.TOOLS_CONSUMER_GROUP) ? LOOKUP : this;
@@ -115,7 +115,7 @@ public enum RequestKind {
     }
 
     /** Empty if the request has no such field. */
-    static String field(RemotingCommand request, String name) {
+    public static String field(RemotingCommand request, String name) {
         return request.getExtFields() == null
                 ? ""
                 : Objects.requireNonNullElse(request.getExtFields().get(name), "");

@@ -179,6 +179,9 @@ final class TableFollower {
             if (theirs.isPresent()) {
                 replica.takeAllUnstamped(theirs.get(), asOf, term);
             }
+        } else {
+            // This master cannot report changes, so the entries of an earlier one would go stale.
+            replica.takeAllUnstamped(Map.of(), replica.number(), term);
         }
     }
 }

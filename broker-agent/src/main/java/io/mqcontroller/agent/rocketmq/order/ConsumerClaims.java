@@ -1,0 +1,192 @@
+package io.mqcontroller.agent.rocketmq.order;
+
+import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
+import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
+import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.rocketmq.tables.ReplicatedTable;
+import io.mqcontroller.agent.tables.Table;
+import io.netty.channel.ChannelHandlerContext;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.KeyBuilder;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.body.BatchAck;
+import org.apache.rocketmq.remoting.protocol.body.BatchAckMessageRequestBody;
+import org.apache.rocketmq.remoting.protocol.body.LockBatchRequestBody;
+import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates the claims of consumers, so that the next master neither grants them again nor makes their holders wait. With all-ack, a
+ * consumer learns of a change only when the in-sync slaves have it.
+ */
+public final class ConsumerClaims {
+    private static final String ORDERED_RECEIPT = Integer.toString(KeyBuilder.POP_ORDER_REVIVE_QUEUE);
+
+    private final BrokerController broker;
+    private final Map<StandbyTable, ReplicatedTable> tables = new LinkedHashMap<>();
+    private final QueueLockTable locks;
+    private final FifoTable fifo;
+    private final Optional<FifoTable> liteFifo;
+    private final Optional<LiteSubscriptionTable> liteSubscriptions;
+
+    /** @param keys finds the changed entries from the body of the response */
+    private record Change(StandbyTable table, Function<byte[], List<String>> keys) {}
+
+    public ConsumerClaims(BrokerController broker, Function<Table<?>, ReplicatedTable> replication) {
+        this.broker = broker;
+        boolean lite = broker.getMessageStoreConfig().isEnableLmq();
+        locks = new QueueLockTable(broker.getRebalanceLockManager());
+        fifo = fifoTable("fifoBatches", FifoBatches.of(broker), broker);
+        liteFifo = FifoBatches.ofLiteTopics(broker)
+                .filter(any -> lite)
+                .map(batches -> fifoTable("liteBatches", batches, broker));
+        liteSubscriptions = LiteSubscriptions.of(broker).filter(any -> lite).map(LiteSubscriptionTable::new);
+        Consumer<StandbyTable> add = table -> tables.put(table, replication.apply(table));
+        add.accept(locks);
+        add.accept(fifo);
+        liteFifo.ifPresent(add);
+        liteSubscriptions.ifPresent(add);
+    }
+
+    private static FifoTable fifoTable(String name, FifoBatches batches, BrokerController broker) {
+        return new FifoTable(
+                name,
+                batches,
+                broker.getConsumerOffsetManager(),
+                (topic, queue) -> broker.getMessageStore().getMaxOffsetInQueue(topic, queue),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    /** To be called when the consume queues are complete, and before the broker gets its permit. */
+    public void lead() {
+        tables.keySet().forEach(StandbyTable::lead);
+    }
+
+    /** To be called before the broker replicates metadata from a master. */
+    public void follow() {
+        tables.keySet().forEach(StandbyTable::follow);
+    }
+
+    /** Wraps RocketMQ's processor for pops, acknowledgements or claims. */
+    public NettyRequestProcessor confirming(RequestKind kind, NettyRequestProcessor local) {
+        return new NettyRequestProcessor() {
+            @Override
+            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
+                    throws Exception {
+                Optional<Change> change = changeBy(kind, request);
+                if (change.isEmpty()) {
+                    return local.processRequest(ctx, request);
+                }
+                new DelayedResponse(
+                                ctx,
+                                request,
+                                body -> replicate(change.get(), body),
+                                () -> RemotingCommand.createResponseCommand(
+                                        ResponseCode.SERVICE_NOT_AVAILABLE,
+                                        "the in-sync replicas have not confirmed this request; try again"))
+                        .process(local);
+                return null;
+            }
+
+            @Override
+            public boolean rejectRequest() {
+                return local.rejectRequest();
+            }
+        };
+    }
+
+    private CompletableFuture<Void> replicate(Change change, byte[] responseBody) {
+        CompletableFuture<Void> replicated = Objects.requireNonNull(tables.get(change.table()))
+                .replicated(change.keys().apply(responseBody));
+        return broker.getMessageStoreConfig().isAllAckInSyncStateSet()
+                ? replicated
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private Optional<Change> changeBy(RequestKind kind, RemotingCommand request) {
+        String topic = RequestKind.field(request, "topic");
+        String group = RequestKind.field(request, "consumerGroup");
+        return switch (kind) {
+            case POP ->
+                kind.refinedBy(request) == RequestKind.ORDERED_POP
+                        ? Optional.of(new Change(fifo, body -> fifo.touchOpen(topic, group)))
+                        : Optional.empty();
+            case ORDERED_POP ->
+                liteFifo.map(table -> new Change(table, body -> liteQueuesIn(body)
+                        .map(queue -> table.touch(queue, group, 0))
+                        .toList()));
+            case ACK ->
+                request.getCode() == RequestCode.BATCH_ACK_MESSAGE ? ofBatchAck(request) : ofAck(request, topic, group);
+            case CLAIM ->
+                request.getCode() == RequestCode.LOCK_BATCH_MQ || request.getCode() == RequestCode.UNLOCK_BATCH_MQ
+                        ? Optional.of(new Change(locks, body -> lockKeys(request)))
+                        : liteSubscriptions.map(
+                                table -> new Change(table, body -> LiteSubscriptions.clientsIn(request)));
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<Change> ofAck(RemotingCommand request, String topic, String group) {
+        String liteTopic = RequestKind.field(request, "liteTopic");
+        if (!liteTopic.isBlank()) {
+            return liteFifo.map(table -> new Change(
+                    table, body -> List.of(table.touch(LiteSubscriptions.queueOf(topic, liteTopic), group, 0))));
+        }
+        String[] receipt = ExtraInfoUtil.split(RequestKind.field(request, "extraInfo"));
+        return receipt.length > 3 && receipt[3].equals(ORDERED_RECEIPT)
+                ? Optional.of(new Change(
+                        fifo,
+                        body -> List.of(
+                                fifo.touch(topic, group, Integer.parseInt(RequestKind.field(request, "queueId"))))))
+                : Optional.empty();
+    }
+
+    private Optional<Change> ofBatchAck(RemotingCommand request) {
+        List<BatchAck> ordered = Optional.ofNullable(request.getBody())
+                .map(body -> RemotingSerializable.decode(body, BatchAckMessageRequestBody.class))
+                .map(BatchAckMessageRequestBody::getAcks)
+                .orElse(List.of())
+                .stream()
+                .filter(ack -> ack.getReviveQueueId() == KeyBuilder.POP_ORDER_REVIVE_QUEUE)
+                .toList();
+        return ordered.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Change(fifo, body -> ordered.stream()
+                        .map(ack -> fifo.touch(ack.getTopic(), ack.getConsumerGroup(), ack.getQueueId()))
+                        .toList()));
+    }
+
+    /** A request to unlock has the same fields. */
+    private static List<String> lockKeys(RemotingCommand request) {
+        LockBatchRequestBody body = RemotingSerializable.decode(request.getBody(), LockBatchRequestBody.class);
+        return body.getMqSet().stream()
+                .map(queue -> QueueLockTable.keyOf(body.getConsumerGroup(), queue))
+                .toList();
+    }
+
+    private static Stream<String> liteQueuesIn(byte[] messages) {
+        return MessageDecoder.decodes(ByteBuffer.wrap(messages), false).stream()
+                .map(message -> message.getProperty(MessageConst.PROPERTY_INNER_MULTI_DISPATCH))
+                .filter(Objects::nonNull)
+                .flatMap(queues -> Arrays.stream(queues.split(",")))
+                .distinct();
+    }
+}

@@ -1,0 +1,58 @@
+package io.mqcontroller.agent.rocketmq.order;
+
+import io.mqcontroller.agent.rocketmq.compat.LockInternals;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import org.apache.rocketmq.broker.client.rebalance.RebalanceLockManager;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps each locked queue to its orderly consumer. A promotion renews all locks, so that neither renewals nor clocks need to be
+ * replicated.
+ */
+final class QueueLockTable extends StandbyTable {
+    private final RebalanceLockManager locks;
+
+    QueueLockTable(RebalanceLockManager locks) {
+        super("queueLocks");
+        this.locks = locks;
+    }
+
+    static String keyOf(String group, MessageQueue queue) {
+        return String.join(
+                SEPARATOR, Integer.toString(queue.getQueueId()), queue.getTopic(), queue.getBrokerName(), group);
+    }
+
+    private static MessageQueue queueOf(String[] key) {
+        return new MessageQueue(key[1], key[2], Integer.parseInt(key[0]));
+    }
+
+    @Override
+    Collection<String> liveKeys() {
+        List<String> keys = new ArrayList<>();
+        LockInternals.locks(locks)
+                .forEach((group, queues) -> queues.keySet().forEach(queue -> keys.add(keyOf(group, queue))));
+        return keys;
+    }
+
+    @Override
+    @Nullable
+    String liveValue(String key) {
+        String[] parts = key.split(SEPARATOR, 4);
+        return LockInternals.holderOf(locks, parts[3], queueOf(parts)).orElse(null);
+    }
+
+    @Override
+    void install(String key, String holder) {
+        String[] parts = key.split(SEPARATOR, 4);
+        locks.tryLockBatch(parts[3], Set.of(queueOf(parts)), holder);
+    }
+
+    @Override
+    void clearLive() {
+        LockInternals.locks(locks).clear();
+    }
+}

@@ -1,0 +1,99 @@
+package io.mqcontroller.agent.rocketmq.order;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Moves claims from one broker to another, with the tables of the release on the class path. */
+@Tag("stores")
+@NullMarked
+class StandbyTablesTest {
+    private static final MessageQueue QUEUE = new MessageQueue("t", "b", 3);
+
+    private final BrokerController master;
+    private final BrokerController slave;
+    private long nowMs;
+
+    StandbyTablesTest(@TempDir Path folder) {
+        master = UnstartedBroker.in(folder.resolve("master"));
+        slave = UnstartedBroker.in(folder.resolve("slave"));
+    }
+
+    @AfterEach
+    void stop() {
+        UnstartedBroker.stop(master);
+        UnstartedBroker.stop(slave);
+    }
+
+    private static void switchOver(StandbyTable from, StandbyTable to) {
+        Map<String, String> entries = from.entries();
+        to.entries().keySet().forEach(to::remove);
+        entries.forEach(to::put);
+        from.follow();
+        to.lead();
+        assertEquals(entries, from.entries(), "a former master can be elected again");
+    }
+
+    @Test
+    void aLockMovesWithTheRoleAndSoDoesItsRelease() {
+        QueueLockTable first = new QueueLockTable(master.getRebalanceLockManager());
+        QueueLockTable second = new QueueLockTable(slave.getRebalanceLockManager());
+        first.lead();
+        master.getRebalanceLockManager().tryLock("g", QUEUE, "x");
+        master.getRebalanceLockManager().tryLock("g".repeat(70_000), QUEUE, "x");
+        assertEquals(1, first.entries().size());
+
+        switchOver(first, second);
+        assertFalse(slave.getRebalanceLockManager().tryLock("g", QUEUE, "y"));
+        assertTrue(slave.getRebalanceLockManager().tryLock("g", QUEUE, "x"));
+
+        slave.getRebalanceLockManager().unlockBatch("g", Set.of(QUEUE), "x");
+        switchOver(second, first);
+        assertTrue(master.getRebalanceLockManager().tryLock("g", QUEUE, "y"));
+    }
+
+    @Test
+    void aBatchMovesWithItsOffsetAndStaysWhileItIsOpen() {
+        FifoTable first = fifo(master);
+        FifoTable second = fifo(slave);
+        popped(0, 7, 1);
+        popped(1, 9, 3);
+        popped(2, 500, 0);
+        first.lead();
+
+        switchOver(first, second);
+        assertEquals(9, slave.getConsumerOffsetManager().queryOffset("g", "t", 1));
+        assertEquals(Set.of("0@t@g", "1@t@g"), second.entries().keySet(), "the third lies beyond its queue");
+        assertEquals(first.get("0@t@g"), second.get("0@t@g"));
+
+        nowMs = FifoTable.ACKNOWLEDGED_KEPT_MS + 1;
+        assertEquals(Set.of("0@t@g"), second.entries().keySet());
+    }
+
+    private void popped(int queue, long offset, int acknowledgedBits) {
+        FifoBatches.of(master)
+                .put(
+                        "t@g",
+                        queue,
+                        "{\"popTime\":5,\"i\":60000,\"o\":[7,1],\"oc\":{7:2},\"cm\":" + acknowledgedBits + "}");
+        master.getConsumerOffsetManager().commitOffset("test", "g", "t", queue, offset);
+    }
+
+    private FifoTable fifo(BrokerController broker) {
+        return new FifoTable(
+                "fifo", FifoBatches.of(broker), broker.getConsumerOffsetManager(), (topic, queue) -> 100, () -> nowMs);
+    }
+}

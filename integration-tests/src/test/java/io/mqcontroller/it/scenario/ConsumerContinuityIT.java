@@ -1,0 +1,129 @@
+package io.mqcontroller.it.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.process.Checkout;
+import java.io.IOException;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks what consumers keep across a role change. They have no routes, and stay at the former master's address. */
+@NullMarked
+class ConsumerContinuityIT extends ClusterScenario {
+    private static final String VERSION = System.getProperty("it.release", Checkout.NEWEST_RELEASE);
+
+    enum Change {
+        SWITCHOVER,
+        KILL,
+        STOP
+    }
+
+    ConsumerContinuityIT() {
+        super(TestCluster.of("continuity")
+                .longTimeouts()
+                .version(VERSION)
+                .controllers(1)
+                .agents(2)
+                .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("relaySendsAtStopMillis", "600000"));
+    }
+
+    /** Stands for several tests, because each change costs the start of a broker. */
+    @ParameterizedTest
+    @EnumSource
+    void pollsEndRepliesArriveAndClaimsHold(Change change) throws IOException {
+        String topic = change.name();
+        Broker former = cluster.master();
+        Broker next = cluster.brokers().stream()
+                .filter(broker -> broker != former)
+                .findFirst()
+                .orElseThrow();
+        ClientProcess.createTopic(
+                cluster.folder(), cluster.nameServer().address(), topic, 2, List.of(former.address()));
+        try (WireClient holder = client(former, "holder", topic);
+                WireClient puller = client(former, "puller", topic);
+                WireClient popper = client(former, "popper", topic);
+                WireClient rival = client(next, "rival", topic)) {
+            holder.heartbeat();
+            for (int i = 0; i < 3; i++) {
+                holder.send(0);
+            }
+            assertTrue(holder.lock());
+            holder.acknowledge(awaitPop(holder));
+            WireClient.Popped held = awaitPop(holder);
+            int pull = puller.beginPull(1);
+            int pop = popper.beginPop(1);
+            cluster.await("the master holds the pop", 30, () -> holder.heldPops(1) > 0);
+
+            strike(change, former, next);
+
+            if (change == Change.KILL) {
+                assertThrows(SocketException.class, () -> puller.await(pull), "a reset, which the client 4.9 needs");
+                cluster.await("the companion forwards", 30, () -> holder.reconnect() && puller.reconnect());
+                holder.heartbeat();
+            } else {
+                assertTrue(WireClient.NOTHING_YET.contains(puller.await(pull).code()));
+                assertTrue(WireClient.NOTHING_YET.contains(popper.await(pop).code()));
+            }
+            // It also keeps a stopping broker from exiting.
+            int forwardedPull = puller.beginPull(1);
+            cluster.await("the new master accepts writes", 60, () -> rival.trySend(0));
+            checkClaims(holder, rival, held);
+            int reply = rival.beginReplyTo("holder");
+            holder.confirmReply();
+            assertEquals(0, rival.await(reply).code());
+            rival.send(1);
+            int code = puller.await(forwardedPull).code();
+            assertEquals(0, code == 0 ? code : puller.await(puller.beginPull(1)).code());
+        } finally {
+            if (change == Change.STOP) {
+                former.process().awaitExit(60);
+            }
+        }
+    }
+
+    private void checkClaims(WireClient holder, WireClient rival, WireClient.Popped held) throws IOException {
+        assertFalse(rival.lock(), "the queue is still locked");
+        assertTrue(holder.lock(), "its holder continues");
+        holder.unlock();
+        assertTrue(rival.lock());
+
+        assertEquals(Optional.empty(), rival.popInOrder(), "the held message blocks its successors");
+        holder.acknowledge(held);
+        assertEquals(held.offset() + 1, awaitPop(rival).offset());
+    }
+
+    private WireClient.Popped awaitPop(WireClient client) {
+        return cluster.await("a message is popped", 30, client::popInOrder, Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private WireClient client(Broker broker, String id, String topic) throws IOException {
+        return new WireClient(broker.address(), cluster.groupName(), id, topic);
+    }
+
+    private void strike(Change change, Broker former, Broker next) {
+        switch (change) {
+            case KILL -> Fault.KILLED.strike(former);
+            case STOP -> Fault.ENDED.strike(former);
+            case SWITCHOVER ->
+                cluster.await(
+                        "the switchover is accepted",
+                        30,
+                        () -> MembersTool.switchOver(
+                                cluster.controllers().awaitLeader(), next.id().orElseThrow()),
+                        frame -> !frame.getStatus().getMessage().matches("(?s)(NOT_ELIGIBLE|NOT_CONNECTED): .*"));
+        }
+    }
+}

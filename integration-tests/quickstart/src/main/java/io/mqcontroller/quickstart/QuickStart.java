@@ -76,21 +76,28 @@ public final class QuickStart {
         List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
         ClientProcess.createTopic(cluster.folder(), nameServer, TOPIC, QUEUES, brokers);
         try (ClientProcess producer = ClientProcess.ordinaryProducer(
-                cluster.folder(), nameServer, TOPIC, "m", RATE_PER_S, ROUTE_REFRESH_MS)) {
-            cluster.await("messages flow", 60, () -> acknowledged(producer) > 3 * RATE_PER_S);
+                        cluster.folder(), nameServer, TOPIC, "m", RATE_PER_S, ROUTE_REFRESH_MS);
+                ClientProcess consumer =
+                        ClientProcess.ordinaryConsumer(cluster.folder(), nameServer, TOPIC, "readers")) {
+            cluster.await(
+                    "messages flow",
+                    60,
+                    () -> acknowledged(producer) > 3 * RATE_PER_S
+                            && !consumer.receivedAtMs().isEmpty());
             timeline.say(
                     "a producer with RocketMQ's default settings sends up to %d messages a second; %d acknowledged so far",
                     RATE_PER_S, acknowledged(producer));
-            failOver(cluster, producer, Fault.KILLED, "kill -9 of the master");
+            failOver(cluster, producer, consumer, Fault.KILLED, "kill -9 of the master");
             if (agents) {
                 // Without an agent it would take the heartbeat's ten seconds, unknown to the old master.
-                failOver(cluster, producer, Fault.FROZEN, "SIGSTOP of the master");
+                failOver(cluster, producer, consumer, Fault.FROZEN, "SIGSTOP of the master");
             }
             return nothingIsLost(cluster, producer);
         }
     }
 
-    private void failOver(TestCluster cluster, ClientProcess producer, Fault fault, String what) {
+    private void failOver(
+            TestCluster cluster, ClientProcess producer, ClientProcess consumer, Fault fault, String what) {
         Failover failover = new Failover(cluster, fault);
         timeline.say(
                 "%s: broker %d, %s, pid %d",
@@ -106,18 +113,29 @@ public final class QuickStart {
                 "broker %d is master, masterEpoch %d",
                 elected.master().orElseThrow(),
                 elected.masterEpoch());
-        if (!agents || fault == Fault.FROZEN) {
+        if (!agents) {
             timeline.line(
-                    "        the producer waits for its next route refresh, up to 30 s%s",
-                    agents ? "" : "; --agent avoids this wait");
+                    "        the clients wait for their next route refresh, up to 30 s; --agent avoids this wait");
         }
         failover.awaitWritable(() -> sends(producer), 90);
         timeline.after(failover.writableMs(), "the first message sent after the fault is acknowledged");
 
+        String first = sends(producer).stream()
+                .filter(send -> send.isAcknowledged() && send.startMs() > failover.struckAtMs())
+                .findFirst()
+                .orElseThrow()
+                .key();
+        cluster.await(
+                "the consumer continues", 90, () -> consumer.receivedAtMs().containsKey(first));
+        timeline.after(
+                consumer.receivedAtMs().get(first) - failover.struckAtMs(),
+                "a push consumer with default timers has received it");
+        failover.oldMaster().process().awaitExit(60);
         GroupView healed = failover.heal(120);
         timeline.say(
                 "the old master %s: slave and in the SyncStateSet after %d ms",
-                fault == Fault.FROZEN ? "was resumed (SIGCONT)" : "was restarted", failover.backInSetMs());
+                fault == Fault.FROZEN ? "was killed by its companion, and restarted" : "was restarted",
+                failover.backInSetMs());
         showGroup(cluster, healed);
     }
 

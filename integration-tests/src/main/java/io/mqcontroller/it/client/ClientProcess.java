@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Apache's client in a process of its own, through the client driver. */
 public final class ClientProcess implements AutoCloseable {
@@ -18,11 +19,12 @@ public final class ClientProcess implements AutoCloseable {
     private final ParsedOutput<Send> sends = new ParsedOutput<>(this::lines, Send::parse);
 
     private ClientProcess(String name, Path folder, String... arguments) {
+        this(Checkout.NEWEST_RELEASE, name, folder, arguments);
+    }
+
+    private ClientProcess(String release, String name, Path folder, String... arguments) {
         List<String> command = ApacheCommand.driver(
-                Checkout.NEWEST_RELEASE,
-                folder.resolve("home-" + name),
-                "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-                arguments);
+                release, folder.resolve("home-" + name), "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1", arguments);
         process = ManagedProcess.start(name, folder, command, Map.of());
     }
 
@@ -127,6 +129,12 @@ public final class ClientProcess implements AutoCloseable {
         return new ClientProcess("consumer-" + group, folder, "consume", nameServer, topic, group, "30000");
     }
 
+    /** A push consumer with the client of this release, which never refreshes its routes. */
+    public static ClientProcess consumerWithFixedRoute(
+            String release, Path folder, String nameServer, String topic, String group) {
+        return new ClientProcess(release, "consumer-" + group, folder, "consume", nameServer, topic, group, "3600000");
+    }
+
     /** A consumer in one of the driver's modes: {@code orderly} or {@code pop}; until {@link #finish}. */
     public static ClientProcess consumer(Path folder, String nameServer, String topic, String group, String mode) {
         return new ClientProcess("consumer-" + group, folder, "consume", nameServer, topic, group, "500", mode);
@@ -145,6 +153,14 @@ public final class ClientProcess implements AutoCloseable {
     /** The sends that it has reported so far. */
     public List<Send> sends() {
         return sends.get();
+    }
+
+    /** When a consumer first received each key, by the wall clock. */
+    public Map<String, Long> receivedAtMs() {
+        return lines().stream()
+                .filter(line -> line.startsWith("RECV "))
+                .map(line -> line.split(" "))
+                .collect(Collectors.toMap(part -> part[2], part -> Long.parseLong(part[1]), Math::min));
     }
 
     /** Lets the client finish what it has begun and end. */

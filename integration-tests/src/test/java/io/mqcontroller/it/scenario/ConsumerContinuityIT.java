@@ -9,12 +9,18 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -45,10 +51,7 @@ class ConsumerContinuityIT extends ClusterScenario {
     void pollsEndRepliesArriveAndClaimsHold(Change change) throws IOException {
         String topic = change.name();
         Broker former = cluster.master();
-        Broker next = cluster.brokers().stream()
-                .filter(broker -> broker != former)
-                .findFirst()
-                .orElseThrow();
+        Broker next = otherThan(former);
         ClientProcess.createTopic(
                 cluster.folder(), cluster.nameServer().address(), topic, 2, List.of(former.address()));
         try (WireClient holder = client(former, "holder", topic);
@@ -91,6 +94,74 @@ class ConsumerContinuityIT extends ClusterScenario {
                 former.process().awaitExit(60);
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void javaClientsContinueWithoutARouteRefresh(Change change) {
+        Broker former = cluster.master();
+        try (Workload workload = Workload.startOrdinary(cluster, Integer.MAX_VALUE);
+                ClientProcess older = consumer("4.9.7", workload);
+                ClientProcess newest = consumer(Checkout.NEWEST_RELEASE, workload)) {
+            awaitFlow(workload, List.of(older, newest));
+            long struckMs = System.currentTimeMillis();
+            strike(change, former, otherThan(former));
+            cluster.awaitGroup(
+                    "the role has moved",
+                    60,
+                    view -> view.isMaster(otherThan(former).id().orElseThrow()));
+            List<Send> sent = awaitFlow(workload, List.of(older, newest)).stream()
+                    .filter(send -> send.endMs() >= struckMs)
+                    .toList();
+            Report.line("%s: sends paused for %d ms; longest delay of a push consumer: %d ms with 4.9.7, %d ms with %s"
+                    .formatted(
+                            change,
+                            Send.longestSilenceMs(workload.sends(), struckMs),
+                            longestDelayMs(sent, older),
+                            longestDelayMs(sent, newest),
+                            Checkout.NEWEST_RELEASE));
+        } finally {
+            if (change == Change.STOP) {
+                former.process().awaitExit(60);
+            }
+        }
+    }
+
+    private ClientProcess consumer(String release, Workload workload) {
+        return ClientProcess.consumerWithFixedRoute(
+                release,
+                cluster.folder(),
+                cluster.nameServer().address(),
+                workload.topic(),
+                workload.topic() + "-" + release.replace('.', '-'));
+    }
+
+    /** Returns the acknowledged sends, once the consumers have them all. */
+    private List<Send> awaitFlow(Workload workload, List<ClientProcess> consumers) {
+        workload.awaitMore(200);
+        List<Send> sent = workload.sends().stream().filter(Send::isAcknowledged).toList();
+        List<String> keys = sent.stream().map(Send::key).toList();
+        consumers.forEach(consumer ->
+                cluster.await(consumer.process().name() + " has all messages", 60, () -> consumer.receivedAtMs()
+                        .keySet()
+                        .containsAll(keys)));
+        return sent;
+    }
+
+    private static long longestDelayMs(List<Send> sent, ClientProcess consumer) {
+        Map<String, Long> receivedMs = consumer.receivedAtMs();
+        return sent.stream()
+                .mapToLong(send -> Objects.requireNonNull(receivedMs.get(send.key())) - send.endMs())
+                .max()
+                .orElseThrow();
+    }
+
+    private Broker otherThan(Broker master) {
+        return cluster.brokers().stream()
+                .filter(broker -> broker != master)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void checkClaims(WireClient holder, WireClient rival, WireClient.Popped held) throws IOException {

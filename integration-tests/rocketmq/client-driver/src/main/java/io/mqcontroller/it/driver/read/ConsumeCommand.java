@@ -55,7 +55,10 @@ public final class ConsumeCommand {
         consumer.setConsumeThreadMax(2);
         consumer.subscribe(args[1], "*");
         String mode = args.length > 4 ? args[4] : "";
-        consumer.setClientRebalance(!mode.equals("pop"));
+        if (mode.equals("pop")) {
+            // The client 4.9 lacks this setter.
+            consumer.setClientRebalance(false);
+        }
         if (mode.equals("orderly")) {
             consumer.registerMessageListener((MessageListenerOrderly) (messages, context) -> {
                 messages.forEach(ConsumeCommand::report);

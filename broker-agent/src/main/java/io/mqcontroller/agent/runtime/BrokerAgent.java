@@ -110,7 +110,7 @@ public final class BrokerAgent {
         this.listener = listener;
         core = new AgentCore(config.settings());
         disk = singleThread("mqagent-disk");
-        ControllerCodec codec = new ControllerCodec(config.settings(), config.zone(), replica);
+        ControllerCodec codec = new ControllerCodec(config, replica);
         peers = new PeerQuestions(codec.group(), replica, this::tell);
         probe = new StoreProbe(replica);
         controllers = new Controllers(controllerAddr, config.lookUpControllers());

@@ -39,6 +39,8 @@ import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -56,15 +58,15 @@ public final class ControllerCodec {
     private final GroupName group;
     private final String zone;
     private final String leaseMode;
+    private final List<String> clientFailover;
     private final BrokerReplica replica;
 
-    /**
-     * @param zone the zone in which the broker stands, or ""
-     * @param replica tells about its log
-     */
-    ControllerCodec(AgentSettings settings, String zone, BrokerReplica replica) {
+    /** @param replica tells about its log */
+    ControllerCodec(AgentConfig config, BrokerReplica replica) {
+        AgentSettings settings = config.settings();
+        clientFailover = clientFailover(config);
         this.replica = replica;
-        this.zone = zone;
+        this.zone = config.zone();
         leaseMode = settings.leaseMode().name().toLowerCase(Locale.ROOT);
         group = GroupName.newBuilder()
                 .setCluster(settings.cluster())
@@ -178,6 +180,18 @@ public final class ControllerCodec {
                 .build();
     }
 
+    private static List<String> clientFailover(AgentConfig config) {
+        List<String> means = new ArrayList<>();
+        if (config.killFrozenBroker() && config.companion() && config.relaySendsAtStopMs() > 0) {
+            means.add("killFrozenBroker");
+        }
+        if (!config.masterAddress().isEmpty()) {
+            means.add("masterAddress");
+        }
+        config.masterService().ifPresent(service -> means.add("masterService"));
+        return means.isEmpty() ? List.of("routeRefresh") : means;
+    }
+
     private DurabilitySettings.Builder durability(Durability settings) {
         return DurabilitySettings.newBuilder()
                 .setAllAck(settings.allAck())
@@ -187,6 +201,7 @@ public final class ControllerCodec {
                 .setCleanForcibly(settings.cleanForcibly())
                 .setFileReservedHours(Math.max(0, settings.fileReservedHours()))
                 .setLeaseMode(leaseMode)
+                .addAllClientFailover(clientFailover)
                 .setResendTruncated(settings.resendTruncated())
                 .setAclEnabled(settings.aclEnabled())
                 .addAllWarnings(settings.warnings().stream()

@@ -183,7 +183,7 @@ final class RequestTranslation {
         boolean allAck = heartbeat.ackRule() == io.mqcontroller.agent.core.AckRule.ALL_IN_SYNC;
         String leaseMode = plan.mode().name().toLowerCase(Locale.ROOT);
         return new Durability(
-                allAck, false, plan.minInSyncReplicas(), 1, false, 72, leaseMode, false, false, List.of());
+                allAck, false, plan.minInSyncReplicas(), 1, false, 72, leaseMode, false, false, List.of(), List.of());
     }
 
     private static AgentStatus status(ControllerRequest.HeartbeatStatus status, Durability durability) {

@@ -16,8 +16,10 @@ public record Durability(
         String leaseMode,
         boolean resendTruncated,
         boolean aclEnabled,
-        List<String> warnings) {
+        List<String> warnings,
+        List<String> clientFailover) {
     public Durability {
         warnings = List.copyOf(warnings);
+        clientFailover = List.copyOf(clientFailover);
     }
 }

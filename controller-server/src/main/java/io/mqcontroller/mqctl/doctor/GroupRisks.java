@@ -29,6 +29,7 @@ final class GroupRisks {
         // First, because the operator believes these settings to be effective.
         groups.forEach(this::spelling);
         groups.forEach(this::durability);
+        groups.forEach(this::clientPauses);
         groups.forEach(this::placement);
         groups.forEach(group -> drains(group, nowWallMs));
         groups.forEach(this::flapping);
@@ -86,6 +87,37 @@ final class GroupRisks {
                             "a nearly full disk deletes messages before they expire",
                             "set cleanFileForciblyEnable = false"));
         }
+    }
+
+    /** Any replica but a learner can be the master that fails, so the least prepared one counts. */
+    private void clientPauses(GroupDetails group) {
+        List<List<String>> replicas = group.getReplicasList().stream()
+                .filter(replica -> !replica.getLearner())
+                .<List<String>>map(replica -> replica.getDurability().getClientFailoverList())
+                .toList();
+        if (replicas.isEmpty() || replicas.stream().anyMatch(List::isEmpty)) {
+            add(
+                    group,
+                    new Finding(
+                            "client pause",
+                            "not reported by every replica; without the agent, default clients pause for 30 s or more after a hang or a lost machine",
+                            ""));
+            return;
+        }
+        boolean kills = replicas.stream().allMatch(means -> means.contains("killFrozenBroker"));
+        boolean moves =
+                replicas.stream().allMatch(means -> means.contains("masterAddress") || means.contains("masterService"));
+        String lostMachine = moves ? "until they reconnect to the master's address" : "for about 30 s";
+        String found = "default clients pause " + (kills ? "for a few seconds" : lostMachine) + " after a hang, and "
+                + lostMachine + " after a lost machine" + (moves ? "" : ", which masterAddress shortens");
+        add(
+                group,
+                kills
+                        ? new Finding("client pause", found, "")
+                        : Finding.warn(
+                                "client pause",
+                                found,
+                                "set killFrozenBroker = true, keep the companion on, and let a supervisor restart the broker"));
     }
 
     private void placement(GroupDetails group) {

@@ -61,6 +61,10 @@ public final class DurabilityMessages {
                 settings.getWarningsList().stream()
                         .limit(MAX_WARNINGS)
                         .map(warning -> AgentRequests.cut(warning.replace('"', '\'')))
+                        .toList(),
+                settings.getClientFailoverList().stream()
+                        .limit(MAX_WARNINGS)
+                        .map(AgentRequests::cut)
                         .toList());
     }
 
@@ -76,6 +80,7 @@ public final class DurabilityMessages {
                 .setResendTruncated(settings.resendTruncated())
                 .setAclEnabled(settings.aclEnabled())
                 .addAllWarnings(settings.warnings())
+                .addAllClientFailover(settings.clientFailover())
                 .build();
     }
 

@@ -85,6 +85,7 @@ final class Agents {
                     "safe",
                     false,
                     false,
+                    List.of(),
                     List.of());
             status = new AgentStatus(
                     0,

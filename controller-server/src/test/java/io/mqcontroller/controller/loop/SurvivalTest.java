@@ -30,7 +30,8 @@ class SurvivalTest {
                 "",
                 BrokerRelease.UNKNOWN,
                 Optional.empty(),
-                Optional.of(new Durability(allAck, syncFlush, 1, 1, false, 72, "safe", false, false, List.of())));
+                Optional.of(new Durability(
+                        allAck, syncFlush, 1, 1, false, 72, "safe", false, false, List.of(), List.of())));
         agent.beat().value();
     }
 

@@ -28,7 +28,29 @@ class GroupRisksTest {
         GroupDetails.Builder group = safe();
         group.getReplicasBuilder(0).setDrained(true).setDrainedAtWallMs(NOW_MS - 60_000);
         assertEquals(
-                List.of(true), findings(group).stream().map(Finding::isWell).toList());
+                List.of(true, true),
+                findings(group).stream().map(Finding::isWell).toList());
+    }
+
+    @Test
+    void theLeastPreparedReplicaDecidesThePauseOfClients() {
+        GroupDetails.Builder group = safe();
+        group.getReplicasBuilder(0)
+                .getDurabilityBuilder()
+                .addClientFailover("killFrozenBroker")
+                .addClientFailover("masterAddress");
+        assertTrue(findings(group).get(1).found().contains("not reported"));
+
+        group.getReplicasBuilder(1).getDurabilityBuilder().addClientFailover("routeRefresh");
+        assertTrue(findings(group).get(1).found().contains("30 s after a hang"));
+        assertTrue(findings(group).get(1).remedy().startsWith("set killFrozenBroker = true"));
+
+        group.getReplicasBuilder(1).getDurabilityBuilder().setClientFailover(0, "killFrozenBroker");
+        assertTrue(findings(group).get(1).isWell());
+        assertTrue(findings(group).get(1).found().endsWith("30 s after a lost machine, which masterAddress shortens"));
+
+        group.getReplicasBuilder(1).getDurabilityBuilder().addClientFailover("masterAddress");
+        assertTrue(findings(group).get(1).found().endsWith("master's address after a lost machine"));
     }
 
     @Test
@@ -50,7 +72,14 @@ class GroupRisksTest {
                 .addWarnings("yes is not true");
         List<Finding> findings = findings(group);
         assertEquals(
-                List.of("misspelt setting", "durability", "durability", "placement", "drains", "flapping"),
+                List.of(
+                        "misspelt setting",
+                        "durability",
+                        "durability",
+                        "client pause",
+                        "placement",
+                        "drains",
+                        "flapping"),
                 findings.stream().map(Finding::what).toList());
         assertTrue(findings.get(1).found().endsWith("and 2 more: survives a power cut: no"), findings::toString);
         assertTrue(findings.get(1).remedy().startsWith("set flushDiskType = SYNC_FLUSH"), findings::toString);

@@ -138,9 +138,18 @@ final class AgentAssembly {
         roles = new StoreRoleSwitch(
                 store,
                 replication,
-new BrokerRoleSteps(
-                        broker, writes, services, tables, claims, virtualIp, routes, consumers, replication, smallFiles));
-forwarding = new ClientForwarding(
+                new BrokerRoleSteps(
+                        broker,
+                        writes,
+                        services,
+                        tables,
+                        claims,
+                        virtualIp,
+                        routes,
+                        consumers,
+                        replication,
+                        smallFiles));
+        forwarding = new ClientForwarding(
                 new RoutedRocketMq(
                         broker,
                         ownAddress,

@@ -4,8 +4,8 @@ import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
-import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -40,9 +40,9 @@ record BrokerRoleSteps(
     @Override
     public void replicateMetadataFrom(Optional<String> masterAddress) {
         if (masterAddress.isPresent()) {
-claims.follow();
-}
-tables.follow(
+            claims.follow();
+        }
+        tables.follow(
                 masterAddress.orElse(null),
                 start -> replication.whenMasterIsAccepted(masterAddress.orElseThrow(), start));
     }

@@ -42,6 +42,7 @@ class ConsumerContinuityIT extends ClusterScenario {
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("timerWheelEnable", "true")
                 .brokerKey("relaySendsAtStopMillis", "600000"));
     }
 
@@ -89,10 +90,9 @@ class ConsumerContinuityIT extends ClusterScenario {
             rival.send(1);
             int code = puller.await(forwardedPull).code();
             assertEquals(0, code == 0 ? code : puller.await(puller.beginPull(1)).code());
-        } finally {
-            if (change == Change.STOP) {
-                former.process().awaitExit(60);
-            }
+        }
+        if (change == Change.STOP) {
+            former.process().awaitExit(60);
         }
     }
 
@@ -121,10 +121,9 @@ class ConsumerContinuityIT extends ClusterScenario {
                             longestDelayMs(sent, older),
                             longestDelayMs(sent, newest),
                             Checkout.NEWEST_RELEASE));
-        } finally {
-            if (change == Change.STOP) {
-                former.process().awaitExit(60);
-            }
+        }
+        if (change == Change.STOP) {
+            former.process().awaitExit(60);
         }
     }
 

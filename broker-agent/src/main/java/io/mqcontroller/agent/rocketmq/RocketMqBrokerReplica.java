@@ -72,6 +72,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             RocketMqRelease.running().toString(),
             RocketMqRelease.running().warning().orElse("")));
 
+    /** The agent's own pause at a stop follows the end of the permit, when nothing can be flushed any more. */
+    private volatile boolean handedOverToStop;
+
     /** The fields from here on belong to the agent's thread. */
     private MessageCount messages = new MessageCount();
 
@@ -228,8 +231,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     public void awaitWritesEnd() {
         held.onDemotion();
         writes.awaitNoneOrThrow();
-        services.flush();
-        tables.handOver();
+        if (!handedOverToStop) {
+            services.flush();
+            tables.handOver();
+        }
     }
 
     /**
@@ -239,6 +244,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     void handEverythingOver(long withinMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs);
         awaitWritesEnd();
+        handedOverToStop = true;
         while (!slaves().stream().allMatch(this::lacksNothing) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(LOOK_NANOS);
         }

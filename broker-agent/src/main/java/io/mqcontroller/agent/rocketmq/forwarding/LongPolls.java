@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.util.AttributeKey;
@@ -14,28 +13,29 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LongPolls {
     private static final AttributeKey<Boolean> RESETS = AttributeKey.valueOf("mqagent-resets");
-    private static final String REMARK = "the master is changing; poll again";
+    private static final String REMARK = "this broker has no master that could serve the request; poll again";
 
     private LongPolls() {}
 
-    /** The response "no message yet". A pull that does not wait would take that for the end of its queue, so it is rejected. */
+    /** The response "no message yet". A request that does not wait would take that for the end of its queue, so it is rejected. */
     static RemotingCommand emptyResponse(RequestKind kind, RemotingCommand poll) {
+        if (!waits(kind, poll)) {
+            return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_BUSY, REMARK);
+        }
         String offset = RequestKind.field(poll, "queueOffset");
         return switch (kind) {
             case PULL ->
-                waits(poll)
-                        ? response(
-                                ResponseCode.PULL_RETRY_IMMEDIATELY,
-                                Map.of(
-                                        "nextBeginOffset",
-                                        offset,
-                                        "minOffset",
-                                        "0",
-                                        "maxOffset",
-                                        offset,
-                                        "suggestWhichBrokerId",
-                                        "0"))
-                        : WriteAnswers.refused(poll);
+                response(
+                        ResponseCode.PULL_RETRY_IMMEDIATELY,
+                        Map.of(
+                                "nextBeginOffset",
+                                offset,
+                                "minOffset",
+                                "0",
+                                "maxOffset",
+                                offset,
+                                "suggestWhichBrokerId",
+                                "0"));
             case POP_NOTICE -> response(ResponseCode.SUCCESS, Map.of("hasMsg", "false"));
             default ->
                 response(
@@ -59,8 +59,11 @@ final class LongPolls {
         }
     }
 
-    private static boolean waits(RemotingCommand pull) {
-        String flags = RequestKind.field(pull, "sysFlag");
+    private static boolean waits(RequestKind kind, RemotingCommand poll) {
+        if (kind != RequestKind.PULL) {
+            return RequestKind.field(poll, "pollTime").matches("[1-9]\\d*");
+        }
+        String flags = RequestKind.field(poll, "sysFlag");
         return flags.matches("\\d{1,9}") && PullSysFlag.hasSuspendFlag(Integer.parseInt(flags));
     }
 

@@ -117,6 +117,9 @@ public final class RequestRouter {
                 // RocketMQ rejects pulls on a slave without slaveReadEnable.
                 return !broker.hasStaleLog() && !local.rejectRequest();
             }
+            if (kindOfCode == RequestKind.PULL) {
+                return !broker.hasStaleLog();
+            }
             return kind != RequestKind.OFFSET_QUERY || !broker.hasStaleOffsets();
         }
 

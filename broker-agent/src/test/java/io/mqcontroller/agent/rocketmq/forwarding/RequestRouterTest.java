@@ -84,17 +84,18 @@ class RequestRouterTest extends RoutingFixture {
     void aPullThatFindsNoMasterKeepsItsOffset() throws Exception {
         stale = true;
         arrive(longPull());
-        arrive(request(RequestCode.PULL_MESSAGE, "sysFlag", "0"));
         nowMs.set(Relay.HOLD_MS);
         PullMessageResponseHeader empty = next(responses).decodeCommandCustomHeader(PullMessageResponseHeader.class);
         assertEquals(17, empty.getNextBeginOffset());
-        assertEquals(REFUSED, next(responses).getCode());
+        arrive(request(RequestCode.PULL_MESSAGE, "sysFlag", "0"));
+        nowMs.addAndGet(Relay.HOLD_MS);
+        assertEquals(ResponseCode.SYSTEM_BUSY, next(responses).getCode());
     }
 
     @Test
     void aRoleChangeEndsThePollsHereAndAtAReplacedMaster() throws Exception {
         follow(true);
-        arrive(request(RequestCode.POP_MESSAGE));
+        arrive(request(RequestCode.POP_MESSAGE, "pollTime", "15000"));
         next(forwarded);
         followed = Optional.of(new FollowedMaster("10.0.0.3:10911", false));
         forwarding.onRoleChange();
@@ -105,7 +106,7 @@ class RequestRouterTest extends RoutingFixture {
     @Test
     void aHeldPopDeliversOnlyWithAPermit() throws Exception {
         NettyRequestProcessor woken = router.beforeWoken(RequestKind.POP, this);
-        RemotingCommand pop = request(RequestCode.POP_MESSAGE);
+        RemotingCommand pop = request(RequestCode.POP_MESSAGE, "pollTime", "15000");
         assertEquals(
                 ResponseCode.POLLING_TIMEOUT, woken.processRequest(client, pop).getCode());
         permit.grantWithoutEnd(1);
@@ -115,13 +116,14 @@ class RequestRouterTest extends RoutingFixture {
     @Test
     void withoutAMasterASlaveDeliversButConfirmsAndGrantsNothing() throws Exception {
         follow(false);
-        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.POP_MESSAGE)));
+        assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.POP_MESSAGE, "pollTime", "15000")));
         assertEquals(ResponseCode.SUCCESS, codeFor(request(RequestCode.QUERY_CONSUMER_OFFSET)));
         assertEquals(ResponseCode.SUCCESS, codeWithoutMaster(request(RequestCode.UPDATE_CONSUMER_OFFSET)));
         assertEquals(REFUSED, codeWithoutMaster(request(RequestCode.ACK_MESSAGE)));
         assertEquals(REFUSED, codeWithoutMaster(request(RequestCode.LOCK_BATCH_MQ)));
         assertEquals(
-                ResponseCode.POLLING_TIMEOUT, codeWithoutMaster(request(RequestCode.POP_MESSAGE, "order", "true")));
+                ResponseCode.POLLING_TIMEOUT,
+                codeWithoutMaster(request(RequestCode.POP_MESSAGE, "pollTime", "15000", "order", "true")));
     }
 
     private int codeWithoutMaster(RemotingCommand request) throws Exception {

@@ -47,7 +47,11 @@ final class HiddenAccess {
         }
     }
 
-    static Object call(Hidden method, Object target, Object... arguments) {
+    static void call(Hidden method, Object target, Object... arguments) {
+        resultOf(method, target, arguments);
+    }
+
+    static Object resultOf(Hidden method, Object target, Object... arguments) {
         try {
             return ((Method) handle(method)).invoke(target, arguments);
         } catch (IllegalAccessException e) {

@@ -20,7 +20,7 @@ public final class LockInternals {
 
     public static Optional<String> holderOf(RebalanceLockManager manager, String group, MessageQueue queue) {
         return Optional.ofNullable(locks(manager).getOrDefault(group, Map.of()).get(queue))
-                .filter(lock -> !(Boolean) HiddenAccess.call(Hidden.LOCK_EXPIRED, lock))
+                .filter(lock -> !(Boolean) HiddenAccess.resultOf(Hidden.LOCK_EXPIRED, lock))
                 .map(lock -> (String) HiddenAccess.get(Hidden.LOCK_HOLDER, lock));
     }
 }

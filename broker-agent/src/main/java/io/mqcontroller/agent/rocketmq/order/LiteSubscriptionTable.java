@@ -1,14 +1,29 @@
 package io.mqcontroller.agent.rocketmq.order;
 
 import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
+import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Maps each client to its group, parent topic and Lite topics. The client itself repeats them only every 30 s. */
 final class LiteSubscriptionTable extends StandbyTable {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
     private final LiteSubscriptions subscriptions;
+    /** RocketMQ may ask the name servers about each Lite topic, so a promotion does not wait for these. */
+    private final Map<String, String> pending = new ConcurrentHashMap<>();
+
+    private final Executor installer =
+            Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-lite-subscriptions"));
 
     LiteSubscriptionTable(LiteSubscriptions subscriptions) {
         super("liteSubscriptions");
@@ -17,12 +32,18 @@ final class LiteSubscriptionTable extends StandbyTable {
 
     @Override
     Collection<String> liveKeys() {
-        return subscriptions.clients();
+        Set<String> clients = new HashSet<>(pending.keySet());
+        clients.addAll(subscriptions.clients());
+        return clients;
     }
 
     @Override
     @Nullable
     String liveValue(String client) {
+        String waiting = pending.get(client);
+        if (waiting != null) {
+            return waiting;
+        }
         return subscriptions
                 .get(client)
                 .map(its -> String.join(
@@ -32,15 +53,32 @@ final class LiteSubscriptionTable extends StandbyTable {
 
     @Override
     void install(String client, String value) {
-        String[] parts = value.split(SEPARATOR, 3);
-        subscriptions.put(
-                client,
-                new LiteSubscriptions.Subscription(
-                        parts[0], parts[1], Set.copyOf(parts[2].lines().toList())));
+        pending.put(client, value);
+    }
+
+    @Override
+    void afterInstall() {
+        installer.execute(() -> pending.forEach(this::subscribe));
+    }
+
+    private void subscribe(String client, String value) {
+        try {
+            String[] parts = value.split(SEPARATOR, 3);
+            Set<String> queues = new HashSet<>(parts[2].lines().toList());
+            subscriptions.get(client).ifPresent(added -> queues.addAll(added.queues()));
+            subscriptions.put(client, new LiteSubscriptions.Subscription(parts[0], parts[1], queues));
+        } catch (RuntimeException e) {
+            LOG.warn("agent: the Lite topics of " + client + " wait until it subscribes again", e);
+        }
+        if (pending.remove(client) == null) {
+            // This broker was demoted meanwhile.
+            subscriptions.remove(client);
+        }
     }
 
     @Override
     void clearLive() {
+        pending.clear();
         subscriptions.clients().forEach(subscriptions::remove);
     }
 }

@@ -368,6 +368,7 @@ public final class CompatibilityTable {
             constant(RESPONSES, "NO_PERMISSION", ResponseCode.NO_PERMISSION),
             constant(RESPONSES, "PULL_OFFSET_MOVED", ResponseCode.PULL_OFFSET_MOVED),
             constant(RESPONSES, "PULL_RETRY_IMMEDIATELY", ResponseCode.PULL_RETRY_IMMEDIATELY),
+            constant(RESPONSES, "QUERY_NOT_FOUND", ResponseCode.QUERY_NOT_FOUND),
             constant(RESPONSES, "TOPIC_NOT_EXIST", ResponseCode.TOPIC_NOT_EXIST),
             constant(RESPONSES, "SERVICE_NOT_AVAILABLE", ResponseCode.SERVICE_NOT_AVAILABLE),
             constant(RESPONSES, "PULL_RETRY_IMMEDIATELY", ResponseCode.PULL_RETRY_IMMEDIATELY),
@@ -437,6 +438,7 @@ public final class CompatibilityTable {
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_SCHEDULE_TOPIC", TopicValidator.RMQ_SYS_SCHEDULE_TOPIC),
+            constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),
             constant("common/constant/PermName", "PERM_READ", PermName.PERM_READ),
             constant("common/constant/PermName", "PERM_WRITE", PermName.PERM_WRITE),
             mentions(

@@ -62,8 +62,8 @@ class CompatibilityCheckTest {
                                         "syncLastReadTimeMs",
                                         ACC_PUBLIC | ACC_STATIC)),
                 arguments(
-                        "method void TopicConfigManager.deleteTopicConfig(String) is missing",
-                        new DoctoredRelease().without("broker/topic/TopicConfigManager", "deleteTopicConfig")),
+                        "method TopicConfig TopicConfigManager.selectTopicConfig(String) is missing",
+                        new DoctoredRelease().without("broker/topic/TopicConfigManager", "selectTopicConfig")),
                 arguments(
                         "method void AutoSwitchHAService.notifySyncStateSetChanged(Set) is missing, so its override in"
                                 + " ConfirmedHaService would never be called",

@@ -55,6 +55,8 @@ public final class ReferenceApplication implements AutoCloseable {
                 new ArrayList<>(List.of("application", cluster.nameServer().address(), name));
         arguments.addAll(brokerGroups);
         List<String> options = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // A rebalancing consumer otherwise unlocks a queue 20 s after its last renewal, even during its handler.
+        options.add("-Drocketmq.client.unlockDelayTimeMills=600000");
         options.addAll(jvmOptions);
         List<String> command = ApacheCommand.driver(
                 Checkout.NEWEST_RELEASE,

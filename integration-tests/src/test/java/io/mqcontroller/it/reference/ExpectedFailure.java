@@ -1,8 +1,5 @@
 package io.mqcontroller.it.reference;
 
-import static io.mqcontroller.it.application.ReferenceEvent.MASTER_HANGS;
-import static io.mqcontroller.it.application.ReferenceEvent.MASTER_KILLED;
-import static io.mqcontroller.it.application.ReferenceEvent.MASTER_RESTARTED;
 import static io.mqcontroller.it.application.ReferenceEvent.MASTER_STOPPED;
 import static io.mqcontroller.it.application.ReferenceEvent.SWITCHOVER;
 import static io.mqcontroller.it.application.ReferenceEvent.SWITCHOVER_WITH_REBALANCE;
@@ -20,23 +17,11 @@ record ExpectedFailure(String defect, Check check, Set<MessageKind> kinds, Set<R
     private static final Set<MessageKind> ANY_KIND = EnumSet.allOf(MessageKind.class);
 
     /** The only list of expected failures. Delete an entry together with its defect. */
-    static final List<ExpectedFailure> ALL = List.of(
-            new ExpectedFailure(
-                    "a planned role change does not hand over all progress of transactions, timers and consumers",
-                    Check.REPEATED,
-                    ANY_KIND,
-                    Set.of(SWITCHOVER_WITH_REBALANCE, MASTER_STOPPED, SWITCHOVER)),
-            new ExpectedFailure(
-                    "a new master does not know the locks of ordered queues",
-                    Check.HELD_CONCURRENTLY,
-                    Set.of(MessageKind.ORDERED),
-                    Set.of(
-                            MASTER_HANGS,
-                            MASTER_RESTARTED,
-                            MASTER_KILLED,
-                            SWITCHOVER_WITH_REBALANCE,
-                            MASTER_STOPPED,
-                            SWITCHOVER)));
+    static final List<ExpectedFailure> ALL = List.of(new ExpectedFailure(
+            "on a busy machine, a planned role change outlasts the time limits of its flush and of clients",
+            Check.REPEATED,
+            ANY_KIND,
+            Set.of(SWITCHOVER_WITH_REBALANCE, MASTER_STOPPED, SWITCHOVER)));
 
     boolean covers(ReferenceEvent event, Violation violation) {
         return events.contains(event) && check == violation.check() && kinds.contains(MessageKind.of(violation.key()));

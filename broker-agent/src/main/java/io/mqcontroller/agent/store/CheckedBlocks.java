@@ -2,9 +2,7 @@ package io.mqcontroller.agent.store;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInput;
 import java.io.DataInputStream;
-import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,14 +20,14 @@ public final class CheckedBlocks {
 
     /** Writes what a block holds. */
     public interface Content {
-        void write(DataOutput out) throws IOException;
+        void write(DataOutputStream out) throws IOException;
     }
 
     private CheckedBlocks() {}
 
     public static byte[] encode(int format, Content content) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutput out = new DataOutputStream(bytes);
+        DataOutputStream out = new DataOutputStream(bytes);
         out.write(new byte[HEADER_BYTES]);
         out.writeByte(format);
         content.write(out);
@@ -40,17 +38,17 @@ public final class CheckedBlocks {
     }
 
     /** Returns the contents of the blocks before the first corrupt one; none for a missing file. */
-    public static List<DataInput> read(Path file, int format) throws IOException {
+    public static List<DataInputStream> read(Path file, int format) throws IOException {
         byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
         ByteBuffer rest = ByteBuffer.wrap(bytes);
-        List<DataInput> contents = new ArrayList<>();
+        List<DataInputStream> contents = new ArrayList<>();
         while (rest.remaining() > HEADER_BYTES) {
             int length = rest.getInt();
             int checksum = rest.getInt();
             if (length <= 0 || length > rest.remaining() || checksum != checksum(bytes, rest.position(), length)) {
                 break;
             }
-            DataInput content = new DataInputStream(new ByteArrayInputStream(bytes, rest.position(), length));
+            DataInputStream content = new DataInputStream(new ByteArrayInputStream(bytes, rest.position(), length));
             if (content.readUnsignedByte() != format) {
                 throw new IOException(file + " has an unknown format; start the release that wrote it");
             }

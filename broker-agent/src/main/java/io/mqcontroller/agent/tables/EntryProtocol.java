@@ -95,7 +95,7 @@ public final class EntryProtocol {
         T read() throws IOException;
     }
 
-    static byte[] encode(Encoder<DataOutputStream> content) {
+    private static byte[] encode(Encoder<DataOutputStream> content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             content.write(new DataOutputStream(bytes));

@@ -1,25 +1,24 @@
 package io.mqcontroller.agent.tables;
 
+import io.mqcontroller.agent.store.CheckedBlocks;
 import io.mqcontroller.agent.store.StoreRepair;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Stores the stamps and deletions of a table, and the changes that the table's own file lacks. The file is a series of batches, each with
- * its length and CRC-32. For one thread.
+ * Stores the stamps and deletions of a table, and the changes that the table's own file lacks. The file is a series of
+ * {@link CheckedBlocks}. For one thread.
  */
 @NullMarked
 final class TableJournal {
+    private static final int FORMAT = 1;
     private static final int SPARE_LINES = 1_000;
 
     private final Path file;
@@ -43,29 +42,12 @@ final class TableJournal {
     /** Returns the last line of each key, up to the first torn batch. */
     Map<String, Line> read() throws IOException {
         Map<String, Line> last = new HashMap<>();
-        if (!Files.exists(file)) {
-            return last;
-        }
-        ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
-        while (content.remaining() >= 2 * Integer.BYTES) {
-            int length = content.getInt();
-            int checksum = content.getInt();
-            if (length <= 0 || length > content.remaining()) {
-                return last;
-            }
-            byte[] batch = new byte[length];
-            content.get(batch);
-            if (checksum != checksum(batch)) {
-                return last;
-            }
-            DataInputStream in = new DataInputStream(new ByteArrayInputStream(batch));
+        for (DataInputStream in : CheckedBlocks.read(file, FORMAT)) {
             for (Line line :
                     EntryProtocol.readList(in, () -> new Line(TableEntry.read(in), in.readLong(), in.readBoolean()))) {
                 last.put(line.entry().key(), line);
-                lines++;
             }
         }
-        appendable = !content.hasRemaining();
         return last;
     }
 
@@ -91,22 +73,13 @@ final class TableJournal {
         appendable = true;
     }
 
-    private static byte[] batch(List<Line> lines) {
-        byte[] body = EntryProtocol.encode(out -> EntryProtocol.writeList(out, lines, line -> {
-            line.entry().write(out);
-            out.writeLong(line.hash());
-            out.writeBoolean(line.redo());
-        }));
-        return ByteBuffer.allocate(2 * Integer.BYTES + body.length)
-                .putInt(body.length)
-                .putInt(checksum(body))
-                .put(body)
-                .array();
-    }
-
-    private static int checksum(byte[] bytes) {
-        CRC32 sum = new CRC32();
-        sum.update(bytes);
-        return (int) sum.getValue();
+    private static byte[] batch(List<Line> lines) throws IOException {
+        return CheckedBlocks.encode(
+                FORMAT,
+                out -> EntryProtocol.writeList(out, lines, line -> {
+                    line.entry().write(out);
+                    out.writeLong(line.hash());
+                    out.writeBoolean(line.redo());
+                }));
     }
 }

@@ -27,7 +27,7 @@ record QueueCheckpoint(long asOf, long writtenAtWallMs, long closedAt, Map<Queue
 
     /** Empty: the file is missing or corrupt. */
     static Optional<QueueCheckpoint> read(Path file) throws IOException {
-        List<DataInput> blocks = CheckedBlocks.read(file, FORMAT);
+        List<? extends DataInput> blocks = CheckedBlocks.read(file, FORMAT);
         if (blocks.isEmpty()) {
             return Optional.empty();
         }

@@ -53,7 +53,7 @@ class BrokerStateTest {
 
     /** Contexts and serialized forms only carry what other classes keep. */
     private static boolean keepsTable(Class<?> type) {
-        return !type.getNestHost().getName().endsWith("Context")
+        return !type.getName().matches(".*Context(\\$Builder)?")
                 && !RemotingSerializable.class.isAssignableFrom(type)
                 && Arrays.stream(type.getDeclaredFields())
                         .filter(field -> !field.isSynthetic() && !Modifier.isStatic(field.getModifiers()))

@@ -1,0 +1,92 @@
+package io.mqcontroller.agent.rocketmq.fencing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
+import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
+import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.mqcontroller.agent.spi.WritePermit;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("stores")
+class MasterServicesTest extends StoreScenario {
+    private final WritePermit permit = new WritePermit();
+    private final WritesInProgress writes = new WritesInProgress(permit);
+
+    private DefaultMessageStore store;
+    private BrokerController broker;
+    private MasterServices services;
+
+    @BeforeEach
+    void lead() throws Exception {
+        StoreReplica replica = new StoreReplica(folder, 1, replicas);
+        replica.restart(false);
+        replica.lead(1, Set.of(1L));
+        store = replica.store();
+        broker = UnstartedBroker.in(folder, "brokerIP1=127.0.0.1", "transactionOpBatchInterval=3600000");
+        broker.setMessageStore(store);
+        Method createTransactionService = BrokerController.class.getDeclaredMethod("initialTransaction");
+        createTransactionService.setAccessible(true);
+        createTransactionService.invoke(broker);
+        TransactionThreads.replaceIn(broker);
+        services = new MasterServices(broker, writes, new ServicePositions(broker, store));
+        store.getPutMessageHookList().add(new PermitHook(writes, StoreHealth.of(store), services::areRunning));
+        services.prepare();
+        permit.grantWithoutEnd(1);
+    }
+
+    @AfterEach
+    void stop() {
+        UnstartedBroker.stop(broker);
+    }
+
+    @Test
+    void bufferedOutcomesAreStoredAlthoughWritesArePaused() {
+        endTransaction(7);
+        endTransaction(8);
+
+        assertEquals("7,8,", outcomesAfterSwitchover());
+        assertFalse(writes.mayAppend(), "the pause continues");
+    }
+
+    @Test
+    void outcomesOfAnEarlierTimeAsMasterAreNotStored() {
+        endTransaction(7);
+        services.stop();
+        services.prepare();
+        endTransaction(8);
+
+        assertEquals("8,", outcomesAfterSwitchover());
+    }
+
+    private void endTransaction(long queueOffset) {
+        MessageExt half = new MessageExt();
+        half.setQueueOffset(queueOffset);
+        assertTrue(broker.getTransactionalMessageService().deletePrepareMessage(half));
+    }
+
+    private String outcomesAfterSwitchover() {
+        permit.pause();
+        assertEquals(0, store.getMaxPhyOffset());
+        // One flush has a time limit, which a busy machine can exceed.
+        StoreReplica.within("the outcomes are stored").until(() -> {
+            services.flush();
+            return store.getMaxPhyOffset() > 0;
+        });
+        return new String(store.lookMessageByOffset(0).getBody(), StandardCharsets.UTF_8);
+    }
+}

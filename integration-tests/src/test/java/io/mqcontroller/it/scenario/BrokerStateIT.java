@@ -25,14 +25,15 @@ class BrokerStateIT {
             "enableCalcFilterBitMap",
             "enablePopBufferMerge");
 
-    /** These replace or exclude other features, so they get a start of their own. */
+    /** These replace other features, so they get a start of their own. */
     private static final List<String> IN_ROCKSDB = List.of(
             "timerRocksDBEnable",
             "transRocksDBEnable",
             "indexRocksDBEnable",
             "popConsumerKVServiceInit",
             "popConsumerKVServiceEnable",
-            "rocksdbCQDoubleWriteEnable");
+            "rocksdbCQDoubleWriteEnable",
+            "combineCQUseRocksdbForLmq");
 
     @Test
     void everyFileOfTheStoreIsListed() {
@@ -50,7 +51,6 @@ class BrokerStateIT {
             Broker broker = cluster.servers().master();
             // Some tables are written only at a graceful stop.
             broker.process().terminate(60);
-            FEATURES.forEach(key -> broker.configure(key, "false"));
             IN_ROCKSDB.forEach(key -> broker.configure(key, "true"));
             broker.configure("configManagerVersion", "v2");
             cluster.servers().heal();

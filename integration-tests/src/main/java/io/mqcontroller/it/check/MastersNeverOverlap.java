@@ -56,7 +56,7 @@ public final class MastersNeverOverlap {
         for (Send send : acknowledged) {
             String broker = brokerOf(send);
             // The order within one millisecond is unknown.
-            if (broker.equals(current) || broker.equals(previous) && send.endMs() == sinceMs) {
+            if (broker.equals(current) || broker.equals(previous) && earliestAcknowledgementMs(send) <= sinceMs) {
                 continue;
             }
             int next = nextPosition(masters, position, broker);
@@ -75,6 +75,11 @@ public final class MastersNeverOverlap {
             violations.add("the new master " + newest + " acknowledged nothing");
         }
         return violations;
+    }
+
+    /** A forwarded response can wait out a partition between the two brokers, even in the socket of a killed master. */
+    private static long earliestAcknowledgementMs(Send send) {
+        return send.detail().contains(" forwarded ") ? send.startMs() : send.endMs();
     }
 
     private static int nextPosition(List<String> masters, int after, String broker) {

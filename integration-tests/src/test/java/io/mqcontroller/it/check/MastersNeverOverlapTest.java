@@ -26,6 +26,16 @@ class MastersNeverOverlapTest {
     }
 
     @Test
+    void aForwardedAcknowledgementMayArriveLateOnlyIfItsSendBeganInTime() {
+        String forwarded = OLD + " forwarded code=0";
+        Send early = new Send(15, 30, Send.Outcome.ACKNOWLEDGED, "k", forwarded);
+        Send late = new Send(21, 30, Send.Outcome.ACKNOWLEDGED, "k", forwarded);
+
+        assertEquals(List.of(), violations(ack(10, OLD), ack(20, NEW), early));
+        assertEquals(1, violations(ack(10, OLD), ack(20, NEW), late).size());
+    }
+
+    @Test
     void whatTheOldMasterRefusesOrLeavesOpenIsNone() {
         assertEquals(List.of(), violations(ack(10, OLD), ack(20, NEW), send(21, OLD, Send.Outcome.UNKNOWN)));
         assertEquals(List.of(), violations(ack(10, OLD), ack(20, NEW), send(21, OLD, Send.Outcome.REFUSED)));

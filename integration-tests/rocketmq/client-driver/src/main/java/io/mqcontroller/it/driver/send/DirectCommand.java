@@ -143,7 +143,7 @@ public final class DirectCommand {
                         startMs,
                         outcomeOf(response.getCode()),
                         key,
-                        "code=" + response.getCode(),
+                        (fields.containsKey("_mqcRelayedTo") ? "forwarded " : "") + "code=" + response.getCode(),
                         stored == null || stored.isEmpty() ? address : brokerOf(stored));
             }
 

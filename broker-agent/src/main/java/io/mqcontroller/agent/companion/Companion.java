@@ -179,11 +179,12 @@ public final class Companion implements AutoCloseable {
             return false;
         }
         Matcher pid = PID.matcher(Files.readString(processFile, StandardCharsets.ISO_8859_1));
-        Files.delete(processFile); // which is what it looks for
         Optional<ProcessHandle> previous = pid.lookingAt()
                 ? ProcessHandle.of(Long.parseLong(pid.group()))
                         .filter(handle -> handle.info().commandLine().orElse("").contains(markOf(processFile)))
                 : Optional.empty();
+        // Only after the lookup, because the companion exits as soon as this file is gone.
+        Files.delete(processFile);
         if (previous.isPresent() && !awaitFree(port)) {
             previous.get().destroyForcibly();
         }

@@ -169,8 +169,7 @@ public final class Companion implements AutoCloseable {
     }
 
     /**
-     * Gets the port back from the companion of the process that had this store before. That one ends all connections as well: other
-     * brokers have some of them, and want this one.
+     * Gets the port back from the companion of the process that had this store before.
      *
      * @return whether there was one
      */
@@ -183,7 +182,7 @@ public final class Companion implements AutoCloseable {
                 ? ProcessHandle.of(Long.parseLong(pid.group()))
                         .filter(handle -> handle.info().commandLine().orElse("").contains(markOf(processFile)))
                 : Optional.empty();
-        // Only after the lookup, because the companion exits as soon as this file is gone.
+        // Only after the lookup, because the companion may exit as soon as this file is gone.
         Files.delete(processFile);
         if (previous.isPresent() && !awaitFree(port)) {
             previous.get().destroyForcibly();

@@ -22,6 +22,7 @@ public final class PortForwarder implements AutoCloseable {
     /** Clients wait three seconds for an answer. */
     private static final long WAIT_MS = 2_500;
 
+    private static final long DRAIN_TURN_MS = 50;
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Selector selector;
@@ -42,6 +43,8 @@ public final class PortForwarder implements AutoCloseable {
         SelectionKey key;
         /** What this end does not take now; until it does nothing is read from the other. */
         ByteBuffer owed = ByteBuffer.allocate(0);
+
+        long usedNanos = System.nanoTime();
 
         End(SocketChannel channel) {
             this.channel = channel;
@@ -98,8 +101,36 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
+    /**
+     * Frees the port immediately, but carries each connection until it is idle, because closing it would fail the sends in flight.
+     * Returns when none is left, or after this time.
+     */
+    public void drain(long ms) throws IOException {
+        long beganNanos = System.nanoTime();
+        port.close();
+        do {
+            work(DRAIN_TURN_MS);
+            for (SelectionKey key : selector.keys()) {
+                if (key.attachment() instanceof End end && Clock.msSince(end.usedNanos) > WAIT_MS) {
+                    reset(end.channel);
+                    reset(end.other.channel);
+                }
+            }
+        } while (!selector.keys().isEmpty() && Clock.msSince(beganNanos) < ms);
+    }
+
+    /** Only a reset makes the Java client 4.9 give up its pending pulls. */
+    private static void reset(SocketChannel connection) throws IOException {
+        if (connection.isOpen()) {
+            connection.setOption(StandardSocketOptions.SO_LINGER, 0);
+            connection.close();
+        }
+    }
+
     private void serve(SelectionKey key) {
         if (key.attachment() instanceof End end) {
+            end.usedNanos = System.nanoTime();
+            end.other.usedNanos = end.usedNanos;
             try {
                 carry(end);
             } catch (IOException broken) {
@@ -240,11 +271,9 @@ public final class PortForwarder implements AutoCloseable {
     public void close() throws IOException {
         port.close();
         for (SelectionKey key : selector.keys()) {
-            if (key.channel() instanceof SocketChannel connection && connection.isOpen()) {
-                // Only a reset makes the Java client 4.9 give up its pending pulls.
-                connection.setOption(StandardSocketOptions.SO_LINGER, 0);
+            if (key.channel() instanceof SocketChannel connection) {
+                reset(connection);
             }
-            key.channel().close();
         }
         for (Waiting left : waiting) {
             left.client().close();

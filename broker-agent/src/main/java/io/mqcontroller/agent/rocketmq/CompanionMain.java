@@ -112,6 +112,9 @@ public final class CompanionMain {
                     turn++) {
                 if (!Files.exists(processFile)) {
                     say("the broker is back, and wants its port");
+                    if (port.isPresent()) {
+                        port.get().drain(will.port().relayMs() - Clock.msSince(beganNanos));
+                    }
                     return;
                 }
                 if (relays && port.isEmpty()) {

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.companion;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -10,10 +12,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,7 @@ class PortForwarderTest {
     private final BlockingQueue<InetSocketAddress> targets = new LinkedBlockingQueue<>();
     private final InetSocketAddress address;
     private volatile boolean over;
+    private volatile long drainMs;
     private Thread thread;
     private ServerSocket master;
 
@@ -50,6 +55,7 @@ class PortForwarderTest {
                         forwarder.passTo(target);
                     }
                 }
+                forwarder.drain(drainMs);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -86,6 +92,27 @@ class PortForwarderTest {
                 assertEquals(43, client.getInputStream().read());
             }
             assertEquals(-1, client.getInputStream().read());
+        }
+    }
+
+    @Test
+    void aRequestInFlightSurvivesTheReturnOfThePort() throws Exception {
+        passOn();
+        try (Socket client = connect();
+                Socket served = master.accept()) {
+            client.getOutputStream().write(42);
+            assertHeader(headerOf(client), served);
+            drainMs = Long.MAX_VALUE;
+            over = true;
+            Awaitility.await("the broker can bind its port")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> new ServerSocket(address.getPort(), 1, address.getAddress()).close());
+
+            served.getOutputStream().write(43);
+            assertEquals(43, client.getInputStream().read());
+            assertThrows(SocketException.class, client.getInputStream()::read, "an idle connection is reset");
+            thread.join(TIMEOUT_MS);
+            assertFalse(thread.isAlive());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.probes.BrokerCondition;
+import io.mqcontroller.agent.rocketmq.compat.BulkFlushWheel;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
@@ -45,6 +46,7 @@ final class AgentBrokerController extends BrokerController {
         if (!super.initializeMessageStore()) {
             return false;
         }
+        Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
         parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, settings);
         return true;
     }

@@ -43,8 +43,9 @@ final class OperatedGroup implements AutoCloseable {
         keys.put("resendTruncatedMessages", Boolean.toString(asynchronous));
         keys.put("autoCreateTopicEnable", "false");
         keys.put("timerWheelEnable", "true");
-        // Each flush compares all 38 MB of the wheel.
-        keys.put("timerFlushIntervalMs", "5000");
+        keys.put("transactionTimeOut", "1000");
+        keys.put("transactionCheckInterval", "2000");
+        keys.put("transactionCheckMax", "100");
         keys.put("enableLmq", "true");
         keys.put("enableMultiDispatch", "true");
         // A slave then responds to a pull as it would as master.

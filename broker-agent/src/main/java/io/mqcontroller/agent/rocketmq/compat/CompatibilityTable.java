@@ -60,6 +60,7 @@ public final class CompatibilityTable {
     private static final String COMPACTION_LOGS = "store/kv/CompactionStore";
     private static final String COMPACTION_LOG = "store/kv/CompactionLog";
     private static final String TIMER = "store/timer/TimerMessageStore";
+    private static final String WHEEL = "store/timer/TimerWheel";
     private static final String QUEUE_OFFSET_TABLE = "store/queue/RocksDBConsumeQueueOffsetTable";
     private static final String BROKER = "broker/BrokerController";
     private static final String POP_BUFFER = "broker/processor/PopBufferMergeService";
@@ -135,6 +136,9 @@ public final class CompatibilityTable {
         SELECTOR(HA_CLIENT, "selector", "Ljava/nio/channels/Selector;"),
 
         CLIENT_BOOTSTRAP("remoting/netty/NettyRemotingClient", "bootstrap", "Lio/netty/bootstrap/Bootstrap;"),
+        TIMER_WHEEL(TIMER, "timerWheel", "L" + ROCKETMQ + WHEEL + ";"),
+        WHEEL_SLOTS(WHEEL, "byteBuffer", "Ljava/nio/ByteBuffer;"),
+        WHEEL_FILE(WHEEL, "mappedByteBuffer", "Ljava/nio/MappedByteBuffer;"),
         TIMER_WRITE_TIME(TIMER, "currWriteTimeMs", "J"),
         TIMER_READ_POSITION(TIMER, "currQueueOffset", "J"),
         TIMER_SCHEDULED_POSITION(TIMER, "commitQueueOffset", "J"),
@@ -281,6 +285,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
+                    overrides(ROCKETMQ + WHEEL, "flush"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueuePutService", "fetchAndPutTimerRequest"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),
@@ -431,6 +436,7 @@ public final class CompatibilityTable {
                             "serverNettyWorkerGroupEnable",
                             "serverSelectorThreads")
                     .onlyWith(Trait.OPTIONAL_CODEC_THREADS),
+            mentions("common/BrokerConfig", "the key", "appendCkAsync").onlyWith(Trait.ASYNCHRONOUS_POP_CHECKPOINTS),
             mentions(STORE, "the runtime value", "commitLogMinOffset", "commitLogMaxOffset"),
             mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),

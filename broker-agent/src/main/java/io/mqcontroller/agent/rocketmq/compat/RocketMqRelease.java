@@ -26,6 +26,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         /** With {@code serverNettyWorkerGroupEnable=false}, the handlers of TLS and PROXY headers leave the codec threads too. */
         OPTIONAL_CODEC_THREADS(Span.FROM, 5, 5, 0),
         DELETES_TOPIC_LISTS(Span.FROM, 5, 5, 1),
+        ASYNCHRONOUS_POP_CHECKPOINTS(Span.FROM, 5, 3, 3),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),
         LITE_TOPICS(Span.FROM, 5, 5, 0),
         POP_PROGRESS_IN_ROCKSDB(Span.FROM, 5, 3, 2),

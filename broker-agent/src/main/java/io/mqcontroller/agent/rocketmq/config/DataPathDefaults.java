@@ -21,6 +21,10 @@ final class DataPathDefaults {
         if (!file.containsKey("haTransferBatchSize")) {
             defaults.setProperty("haTransferBatchSize", Integer.toString(HA_BATCH_BYTES));
         }
+        if (release.has(Trait.ASYNCHRONOUS_POP_CHECKPOINTS) && !file.containsKey("appendCkAsync")) {
+            // A pop would wait for one replicated write per queue. Either way, its offset moves only after that write.
+            defaults.setProperty("appendCkAsync", "true");
+        }
         boolean threadsChosen = Stream.of(
                         "serverNettyWorkerGroupEnable", "serverWorkerThreads", "serverSelectorThreads")
                 .anyMatch(file::containsKey);

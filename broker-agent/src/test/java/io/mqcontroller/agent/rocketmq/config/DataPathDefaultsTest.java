@@ -13,15 +13,16 @@ class DataPathDefaultsTest {
 
     @Test
     void codecThreadsStayWithTlsAndInOlderReleases() {
-        Map<String, String> batchOnly = Map.of("haTransferBatchSize", "262144");
+        Map<String, String> withoutThreads = Map.of("haTransferBatchSize", "262144", "appendCkAsync", "true");
         assertEquals("false", DataPathDefaults.beside(file, NEW, false).get("serverNettyWorkerGroupEnable"));
-        assertEquals(batchOnly, DataPathDefaults.beside(file, NEW, true));
-        assertEquals(batchOnly, DataPathDefaults.beside(file, new RocketMqRelease(5, 4, 0), false));
+        assertEquals(withoutThreads, DataPathDefaults.beside(file, NEW, true));
+        assertEquals(withoutThreads, DataPathDefaults.beside(file, new RocketMqRelease(5, 4, 0), false));
     }
 
     @Test
     void theFileWins() {
         file.setProperty("haTransferBatchSize", "32768");
+        file.setProperty("appendCkAsync", "false");
         file.setProperty("serverWorkerThreads", "32");
         assertEquals(Map.of(), DataPathDefaults.beside(file, NEW, false));
     }

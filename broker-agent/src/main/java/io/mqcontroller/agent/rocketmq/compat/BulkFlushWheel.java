@@ -1,0 +1,55 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerWheel;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Flushes the timer wheel in blocks. RocketMQ compares its 38 MB with the file byte by byte, once a second. That takes a quarter of a
+ * core in an idle broker without the optimizing compiler.
+ */
+@NullMarked
+public final class BulkFlushWheel extends TimerWheel {
+    private static final int BLOCK_BYTES = 4_096;
+
+    private final ByteBuffer slots = (ByteBuffer) HiddenAccess.get(Hidden.WHEEL_SLOTS, this);
+    private final MappedByteBuffer file = (MappedByteBuffer) HiddenAccess.get(Hidden.WHEEL_FILE, this);
+
+    BulkFlushWheel(String path, int slotsTotal, int precisionMs) throws IOException {
+        super(path, slotsTotal, precisionMs);
+    }
+
+    /** Replaces the wheel of a timer that is not loaded yet. A wheel from a snapshot has no file to flush, and stays. */
+    public static void replaceIn(TimerMessageStore timer) {
+        TimerWheel stock = timer.getTimerWheel();
+        if (HiddenAccess.get(Hidden.WHEEL_FILE, stock) == null) {
+            return;
+        }
+        String path = TimerMessageStore.getTimerWheelPath(
+                timer.getMessageStore().getMessageStoreConfig().getStorePathRootDir());
+        stock.shutdown(false);
+        try {
+            HiddenAccess.set(Hidden.TIMER_WHEEL, timer, new BulkFlushWheel(path, stock.slotsTotal, stock.precisionMs));
+        } catch (IOException e) {
+            throw new UncheckedIOException(path + " cannot be opened; check the disk", e);
+        }
+    }
+
+    @Override
+    public void flush() {
+        ByteBuffer current = slots.duplicate();
+        ByteBuffer stored = file.duplicate();
+        for (int from = 0; from < slots.capacity(); from += BLOCK_BYTES) {
+            int to = Math.min(from + BLOCK_BYTES, slots.capacity());
+            if (current.limit(to).position(from).mismatch(stored.limit(to).position(from)) >= 0) {
+                stored.put(current);
+            }
+        }
+        file.force();
+    }
+}

@@ -1,0 +1,33 @@
+package io.mqcontroller.agent.rocketmq.compat;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.rocketmq.store.timer.TimerWheel;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@NullMarked
+class BulkFlushWheelTest {
+    /** The last block is incomplete. */
+    private static final int SLOTS = 1_000;
+
+    @Test
+    void writesTheSameFileAsRocketMq(@TempDir Path store) throws IOException {
+        Path ours = store.resolve("ours");
+        Path stock = store.resolve("stock");
+        List<TimerWheel> wheels =
+                List.of(new BulkFlushWheel(ours.toString(), SLOTS, 1), new TimerWheel(stock.toString(), SLOTS, 1));
+        for (long slot : List.of(0L, 127L, 128L, 2L * SLOTS - 1)) {
+            for (TimerWheel wheel : wheels) {
+                wheel.putSlot(slot, 1, 2, 3, 4);
+                wheel.flush();
+            }
+            assertArrayEquals(Files.readAllBytes(stock), Files.readAllBytes(ours));
+        }
+    }
+}

@@ -286,10 +286,8 @@ final class AgentAssembly {
 
     /** Needs RocketMQ's own processors to be registered. */
     void registerProcessors() {
-        consumers.serveAt(broker.getRemotingServer());
-        consumers.serveAt(broker.getFastRemotingServer());
         RequestRouting routing = new RequestRouting(broker, tables);
-        routing.routeClientRequests(writes, forwarding.router(writes), claims);
+        routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
         routing.serveResends(writes);
         routing.admitWrites(held, writes, replication::commitRule);
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.AdmittingProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
@@ -52,7 +53,9 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     private static final int MAX_WAITING_AT_STOP = 65_535;
 
     /** Puts the router before RocketMQ's processors. */
-    void routeClientRequests(WritesInProgress writes, RequestRouter router, ConsumerClaims claims) {
+    void routeClientRequests(
+            WritesInProgress writes, RequestRouter router, ConsumerClaims claims, ConsumerRewind rewind) {
+        replace(ConsumerRewind.requestCodes(), (stock, threads) -> rewind.before(stock));
         AnswerGate gate = new AnswerGate(writes);
         PermittedSendProcessor sends =
                 new PermittedSendProcessor(broker, writes, gate, router.holderOf(RequestKind.SEND));

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.Identity;
+import io.mqcontroller.agent.store.FileSync;
 import io.mqcontroller.agent.store.StoreRepair;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,11 +81,11 @@ final class IdentityFile {
         Path backup = StoreRepair.backupOf(file);
         byte[] content = Files.readAllBytes(file);
         if (!Files.exists(backup) || !Arrays.equals(content, Files.readAllBytes(backup))) {
-            StoreRepair.replace(backup, content);
+            FileSync.replace(backup, content);
         }
     }
 
     private static void write(Path path, String text) throws IOException {
-        StoreRepair.replace(path, text.getBytes(StandardCharsets.UTF_8));
+        FileSync.replace(path, text.getBytes(StandardCharsets.UTF_8));
     }
 }

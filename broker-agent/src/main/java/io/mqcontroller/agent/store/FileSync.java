@@ -12,6 +12,10 @@ public final class FileSync {
 
     /** Replaces the content of a file atomically and durably. */
     public static void replace(Path file, byte[] content) throws IOException {
+        // Some JDKs reject a link to a directory there.
+        if (!Files.isDirectory(file.getParent())) {
+            Files.createDirectories(file.getParent());
+        }
         Path draft = Files.write(file.resolveSibling(file.getFileName() + ".new"), content);
         sync(draft);
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

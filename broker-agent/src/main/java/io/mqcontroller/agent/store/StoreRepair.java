@@ -2,12 +2,10 @@ package io.mqcontroller.agent.store;
 
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
@@ -48,25 +46,9 @@ public final class StoreRepair {
                 // The file is there at each moment: a broker without an identity would get a second one.
                 Files.copy(file, free(file));
                 Path whole = finding.remedy() == Finding.Remedy.TAKE_BACKUP ? backup : SyncedCopies.copyOf(file);
-                replace(file, Files.readAllBytes(whole));
+                FileSync.replace(file, Files.readAllBytes(whole));
             }
         }
-    }
-
-    /** Writes a small file so that a power cut leaves the old content or the new one. */
-    public static void replace(Path file, byte[] content) throws IOException {
-        Files.createDirectories(file.getParent());
-        Path half = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel = FileChannel.open(
-                half, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        FileSync.sync(file.getParent());
     }
 
     /** Where RocketMQ keeps the last but one content of a small file; the agent does the same for the identity. */

@@ -55,7 +55,7 @@ public final class SyncedCopies {
             }
             // Otherwise a power cut could bring an older intact content back, and the start would ignore the copy.
             FileSync.sync(file);
-            StoreRepair.replace(copyOf(file), content);
+            FileSync.replace(copyOf(file), content);
             copied.put(file, modified);
             return true;
         }

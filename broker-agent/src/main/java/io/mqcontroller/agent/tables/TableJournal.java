@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.tables;
 
 import io.mqcontroller.agent.store.CheckedBlocks;
-import io.mqcontroller.agent.store.StoreRepair;
+import io.mqcontroller.agent.store.FileSync;
 import java.io.DataInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -68,7 +68,7 @@ final class TableJournal {
 
     /** Durable on return. */
     void rewrite(List<Line> all) throws IOException {
-        StoreRepair.replace(file, batch(all));
+        FileSync.replace(file, batch(all));
         lines = all.size();
         appendable = true;
     }

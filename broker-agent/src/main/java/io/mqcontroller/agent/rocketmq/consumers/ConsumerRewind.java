@@ -3,23 +3,20 @@ package io.mqcontroller.agent.rocketmq.consumers;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.netty.channel.ChannelId;
+import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.common.Pair;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
-import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +52,12 @@ public final class ConsumerRewind {
     }
 
     /** Must directly wrap RocketMQ's processors, so that it sees no request that is forwarded to another broker. */
-    public void serveAt(RemotingServer port) {
-        for (int code : RewindingProcessor.CODES) {
-            Pair<NettyRequestProcessor, ExecutorService> stock =
-                    Objects.requireNonNullElse(port.getProcessorPair(code), port.getDefaultProcessorPair());
-            port.registerProcessor(code, new RewindingProcessor(stock.getObject1(), this, broker), stock.getObject2());
-        }
+    public NettyRequestProcessor before(NettyRequestProcessor stock) {
+        return new RewindingProcessor(stock, this, broker);
+    }
+
+    public static Collection<Integer> requestCodes() {
+        return RewindingProcessor.CODES;
     }
 
     /** Needs complete queues, and must precede the first write. */

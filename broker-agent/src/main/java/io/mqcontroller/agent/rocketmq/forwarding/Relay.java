@@ -215,7 +215,7 @@ final class Relay {
             return;
         }
         masters.doubt();
-        LOG.warn("agent: a message could not be forwarded to " + master, failure);
+        LOG.warn("agent: a message could not be forwarded to {}: {}", master, failure.toString());
         entry.result()
                 .complete(Optional.of(
                         WriteAnswers.unknown(entry.request(), "the new master did not respond: " + failure)));

@@ -127,6 +127,11 @@ final class Group implements AutoCloseable {
         return cluster.awaitGroup("the controller knows the group", PATIENCE_SECONDS, view -> true);
     }
 
+    void awaitInSyncWithout(Broker broker) {
+        replicas.remove(broker);
+        awaitInSync();
+    }
+
     GroupView awaitInSync() {
         GroupView full = cluster.awaitGroup(
                 "exactly the running replicas are in the SyncStateSet",

@@ -1,5 +1,6 @@
 package io.mqcontroller.benchmark.datapath;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import java.io.IOException;
@@ -34,6 +35,10 @@ public final class MetadataScale implements Callable<Integer> {
     private static final int BATCH = 1_000;
     private static final int SENDS_IN_FLIGHT = 500;
     private static final int COMMITS_PER_ROUND = 8;
+
+    /** RocketMQ keeps a file open for each queue, and the brokers inherit this process's limit. */
+    private static final long MAX_QUEUES =
+            ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class).getMaxFileDescriptorCount() - 1_000;
 
     @Option(
             names = "--topics",
@@ -86,8 +91,8 @@ public final class MetadataScale implements Callable<Integer> {
             group.awaitInSync();
             new BrokerAdmin(group.master().address()).createTopic(LOAD);
             System.out.println(
-                    "| Topics | Groups | Changes/s | Offset lag, ms | Failover pause, ms | Join, ms | Messages/s | Load average |");
-            System.out.println("| ---: ".repeat(8) + "|");
+                    "| Topics | Queues | Groups | Changes/s | Offset lag, ms | Failover pause, ms | Join, ms | Messages/s | Load average |");
+            System.out.println("| ---: ".repeat(9) + "|");
             for (int topics : new TreeSet<>(sizes)) {
                 grow(group, client, topics);
                 measure(group, client);
@@ -96,7 +101,7 @@ public final class MetadataScale implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /** Each topic gets a message, and so a queue. */
+    /** Each topic gets a message, and so a queue, up to {@link #MAX_QUEUES}. */
     private void grow(Group group, Client client, int topics) throws IOException {
         MetadataAdmin master = new MetadataAdmin(group.master().address());
         int wantedGroups = topics == 0 ? 1 : groups;
@@ -109,7 +114,8 @@ public final class MetadataScale implements Callable<Integer> {
         while (topicsMade < topics) {
             List<String> names = nextBatch("topic-", topicsMade, topics);
             master.createTopics(names);
-            Set<String> empty = new ConcurrentSkipListSet<>(names);
+            Set<String> empty = new ConcurrentSkipListSet<>(
+                    names.stream().limit(Math.max(0, MAX_QUEUES - topicsMade)).toList());
             group.await("each topic has a message", () -> {
                 empty.stream()
                         .limit(SENDS_IN_FLIGHT)
@@ -157,8 +163,9 @@ public final class MetadataScale implements Callable<Integer> {
             }
             System.out.printf(
                     Locale.ROOT,
-                    "| %,d | %,d | %.1f | %s | %s | %s | %s | %.0f |%n",
+                    "| %,d | %,d | %,d | %.1f | %s | %s | %s | %s | %.0f |%n",
                     topicsMade,
+                    Math.min(topicsMade, MAX_QUEUES),
                     groupsMade,
                     churn.confirmedPerSecond(),
                     spread(lagMs),
@@ -195,8 +202,9 @@ public final class MetadataScale implements Callable<Integer> {
                     producer.sendTo(LOAD.topic()).thenApply(stored -> stored && pauseMs.complete(msSince(beganNanos))));
             return pauseMs.isDone();
         });
+        // Before its store is deleted, which takes seconds. The changes of topics need the new master.
+        group.awaitInSyncWithout(killed);
         group.remove(killed);
-        group.awaitInSync();
         return pauseMs.join();
     }
 

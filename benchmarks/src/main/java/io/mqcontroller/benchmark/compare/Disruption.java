@@ -1,5 +1,6 @@
 package io.mqcontroller.benchmark.compare;
 
+import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import java.util.List;
 import java.util.Map;
@@ -7,18 +8,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Sums up what the producer saw during a period.
+ * Sums up what the producer and the consumer saw during a period.
  *
  * @param pauseMs the longest gap between two acknowledgements
+ * @param delayMs the longest time from acknowledgement to delivery
  * @param failures the number of sends that did not return {@code SEND_OK}, by outcome
  */
-record Disruption(long pauseMs, Map<String, Long> failures) {
+record Disruption(long pauseMs, long delayMs, Map<String, Long> failures) {
     private static final int OUTCOME_LENGTH = 90;
 
     /** Counts the sends that ended after this time, which includes those that were in flight then. */
-    static Disruption since(long wallMs, List<Send> sends) {
+    static Disruption since(long wallMs, List<Send> sends, Receptions received) {
         return new Disruption(
                 Send.longestSilenceMs(sends, wallMs),
+                received.longestDelayMs(sends, wallMs),
                 sends.stream()
                         .filter(send -> send.endMs() >= wallMs && !send.isAcknowledged())
                         .map(send -> send.detail()
@@ -34,6 +37,7 @@ record Disruption(long pauseMs, Map<String, Long> failures) {
 
     @Override
     public String toString() {
-        return "pause " + pauseMs + " ms, " + failedSends() + " failed" + (failures.isEmpty() ? "" : " " + failures);
+        return "pause " + pauseMs + " ms, delay " + delayMs + " ms, " + failedSends() + " failed"
+                + (failures.isEmpty() ? "" : " " + failures);
     }
 }

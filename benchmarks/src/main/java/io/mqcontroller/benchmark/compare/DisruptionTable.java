@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 
 /** Collects the runs, and renders their medians and their worst figures as Markdown. */
 final class DisruptionTable {
@@ -38,7 +39,8 @@ final class DisruptionTable {
             return "";
         }
         List<ComparedSystem> systems = runs.stream().map(Run::system).distinct().toList();
-        StringBuilder text = new StringBuilder("| pause, failed sends (" + title + " of " + plannedRuns + ") |");
+        StringBuilder text =
+                new StringBuilder("| pause, consumer's delay, failed sends (" + title + " of " + plannedRuns + ") |");
         systems.forEach(system -> text.append(' ').append(system.title).append(" |"));
         text.append("\n| --- |").append(" ---: |".repeat(systems.size()));
         runs.stream().map(Run::event).distinct().sorted().forEach(event -> {
@@ -57,18 +59,14 @@ final class DisruptionTable {
         if (measured.isEmpty()) {
             return "not run";
         }
+        ToDoubleFunction<ToLongFunction<Disruption>> of = figure -> statistic.applyAsDouble(
+                measured.stream().mapToLong(figure).sorted().toArray());
         return String.format(
                 Locale.ROOT,
-                "%.2f s, %.0f%s",
-                statistic.applyAsDouble(measured.stream()
-                                .mapToLong(Disruption::pauseMs)
-                                .sorted()
-                                .toArray())
-                        / 1_000,
-                statistic.applyAsDouble(measured.stream()
-                        .mapToLong(Disruption::failedSends)
-                        .sorted()
-                        .toArray()),
+                "%.2f s, %.2f s, %.0f%s",
+                of.applyAsDouble(Disruption::pauseMs) / 1_000,
+                of.applyAsDouble(Disruption::delayMs) / 1_000,
+                of.applyAsDouble(Disruption::failedSends),
                 measured.size() == plannedRuns ? "" : " (" + measured.size() + " of " + plannedRuns + " runs)");
     }
 }

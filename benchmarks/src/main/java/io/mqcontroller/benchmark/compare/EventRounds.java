@@ -52,6 +52,7 @@ final class EventRounds {
     /** @param endNanos no event begins later */
     void run(Set<ComparedEvent> events, int rounds, long endNanos) throws IOException {
         awaitSteady();
+        producer.awaitReceptions();
         for (int round = 0; round < rounds; round++) {
             for (ComparedEvent event : events) {
                 if (System.nanoTime() - endNanos > 0) {
@@ -77,14 +78,16 @@ final class EventRounds {
         // The old master or its companion may still forward the sends. The move to the new master belongs to the event.
         producer.refresh(PacedProducer.REFRESH_INTERVAL_MS);
         producer.awaitSteady(1);
-        Disruption disruption = Disruption.since(struckMs, producer.sends());
+        Disruption disruption = Disruption.since(struckMs, producer.sends(), producer.awaitReceptions());
         table.add(system, event, disruption);
         long healedMs = System.currentTimeMillis();
         print(healedMs, run + ": " + disruption);
 
         heal.run();
         awaitSteady();
-        print(System.currentTimeMillis(), "  healed; meanwhile " + Disruption.since(healedMs, producer.sends()));
+        print(
+                System.currentTimeMillis(),
+                "  healed; meanwhile " + Disruption.since(healedMs, producer.sends(), producer.awaitReceptions()));
     }
 
     private void awaitSteady() {

@@ -27,9 +27,10 @@ import picocli.CommandLine.Option;
         name = "benchmarks/failover compare",
         sortOptions = false,
         usageHelpAutoWidth = true,
-        description = "Measures the pause and the failed sends of a default producer on three replicas with"
-                + " conf/broker-safe.conf. Prints each run, and Markdown tables at the end, also when interrupted."
-                + " Values in lists are separated by commas.")
+        description =
+                "Measures the pause and the failed sends of a default producer, and a consumer's delay, on three replicas with"
+                        + " conf/broker-safe.conf. Prints each run, and Markdown tables at the end, also when interrupted."
+                        + " Values in lists are separated by commas.")
 public final class FailoverComparison implements Callable<Integer> {
     @Option(
             names = "--systems",

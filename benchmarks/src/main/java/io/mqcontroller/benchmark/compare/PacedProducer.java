@@ -3,6 +3,7 @@ package io.mqcontroller.benchmark.compare;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ParsedOutput;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
 import io.mqcontroller.it.process.ApacheCommand;
@@ -76,6 +77,16 @@ final class PacedProducer implements AutoCloseable {
             }
             return streak >= seconds * RATE_PER_S;
         });
+    }
+
+    /** Waits until the consumer has the last second's messages, which cover all queues. */
+    Receptions awaitReceptions() {
+        List<Send> all = sends();
+        List<Send> last = List.copyOf(all.subList(Math.max(0, all.size() - RATE_PER_S), all.size()));
+        return Polling.until(
+                "the consumer has caught up",
+                () -> Receptions.parse(process.lines()),
+                received -> received.hasAll(last));
     }
 
     /** Stops sending, and returns all messages of the topic. */

@@ -9,23 +9,23 @@ class DisruptionTableTest {
     @Test
     void showsMediansWorstRunsAndMissingRuns() {
         DisruptionTable table = new DisruptionTable(3);
-        table.add(ComparedSystem.APACHE, ComparedEvent.SWITCHOVER, new Disruption(900, Map.of("a", 1L)));
-        table.add(ComparedSystem.APACHE, ComparedEvent.SWITCHOVER, new Disruption(100, Map.of("a", 3L, "b", 4L)));
-        table.add(ComparedSystem.APACHE, ComparedEvent.SWITCHOVER, new Disruption(200, Map.of()));
-        table.add(ComparedSystem.DLEDGER, ComparedEvent.SLAVE_HANGS, new Disruption(70, Map.of()));
+        table.add(ComparedSystem.APACHE, ComparedEvent.SWITCHOVER, new Disruption(900, 30, Map.of("a", 1L)));
+        table.add(ComparedSystem.APACHE, ComparedEvent.SWITCHOVER, new Disruption(100, 30, Map.of("a", 3L, "b", 4L)));
+        table.add(ComparedSystem.APACHE, ComparedEvent.SWITCHOVER, new Disruption(200, 30, Map.of()));
+        table.add(ComparedSystem.DLEDGER, ComparedEvent.SLAVE_HANGS, new Disruption(70, 30, Map.of()));
         table.remark(ComparedSystem.DLEDGER, "incomplete");
 
         assertEquals(
                 """
-                | pause, failed sends (median of 3) | Apache's controller | DLedger mode |
+                | pause, consumer's delay, failed sends (median of 3) | Apache's controller | DLedger mode |
                 | --- | ---: | ---: |
-                | a slave hangs | not run | 0.07 s, 0 (1 of 3 runs) |
-                | switchover | 0.20 s, 1 | not run |
+                | a slave hangs | not run | 0.07 s, 0.03 s, 0 (1 of 3 runs) |
+                | switchover | 0.20 s, 0.03 s, 1 | not run |
 
-                | pause, failed sends (worst of 3) | Apache's controller | DLedger mode |
+                | pause, consumer's delay, failed sends (worst of 3) | Apache's controller | DLedger mode |
                 | --- | ---: | ---: |
-                | a slave hangs | not run | 0.07 s, 0 (1 of 3 runs) |
-                | switchover | 0.90 s, 7 | not run |
+                | a slave hangs | not run | 0.07 s, 0.03 s, 0 (1 of 3 runs) |
+                | switchover | 0.90 s, 0.03 s, 7 | not run |
 
                 - DLedger mode: incomplete
                 """,

@@ -2,6 +2,7 @@ package io.mqcontroller.benchmark.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,10 @@ class DisruptionTest {
                 "SEND 9100 9555 ok m-5 0 3 SEND_OK broker-a"));
 
         assertEquals(
-                new Disruption(600, Map.of("FLUSH_SLAVE_TIMEOUT broker-a", 1L, "code=14", 1L)),
-                Disruption.since(9_000, sends));
+                new Disruption(600, 745, Map.of("FLUSH_SLAVE_TIMEOUT broker-a", 1L, "code=14", 1L)),
+                Disruption.since(
+                        9_000,
+                        sends,
+                        Receptions.parse(List.of("RECV 5000 m-0", "RECV 9700 m-2", "RECV 9900 m-2", "RECV 9990 m-3"))));
     }
 }

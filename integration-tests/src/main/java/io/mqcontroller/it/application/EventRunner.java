@@ -6,8 +6,11 @@ import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Causes events under a running application, one after the other, and records the window of each. */
@@ -32,6 +35,7 @@ public final class EventRunner {
         this.application = application;
         servers = cluster.servers();
         application.awaitBalanced();
+        application.startRequests();
         beginMs = System.currentTimeMillis();
     }
 
@@ -65,6 +69,8 @@ public final class EventRunner {
             case SWITCHOVER_WITH_REBALANCE ->
                 () -> changeRole(() -> application.whileOrderedQueuesAreHeld(this::switchOver));
             case MASTER_STOPPED -> () -> fail(servers.master(), Fault.ENDED, ROLE_CHANGE_MS);
+            case ROLL -> this::roll;
+            case DRAIN -> this::drainMaster;
             case SWITCHOVER -> () -> changeRole(this::switchOver);
             case SLAVE_HANGS -> () -> fail(cluster.slaves().get(0), Fault.FROZEN, 0);
             case SLAVE_KILLED -> () -> fail(cluster.slaves().get(0), Fault.KILLED, 0);
@@ -114,6 +120,30 @@ public final class EventRunner {
         struckMs = System.currentTimeMillis();
         sleepUntil(struckMs + OUTAGE_MS);
         slaves.forEach(Fault.KILLED::heal);
+    }
+
+    private void drainMaster() {
+        String group = "--group=" + servers.groupName();
+        String id = "--id=" + servers.master().id().orElseThrow();
+        changeRole(() -> cluster.mqctl("drain", group, id, "--wait"));
+        cluster.mqctl("undrain", group, id);
+    }
+
+    /** The brokers are children of this process, so the roll's command only requests each restart. */
+    private void roll() {
+        String request = servers.folder().resolve("restart-").toString();
+        CompletableFuture<String> roll = CompletableFuture.supplyAsync(
+                () -> cluster.mqctl("roll", "--exec", "touch '" + request + "{id}'", "--state=roll", "--yes"));
+        servers.await("the roll has ended", ReferenceCluster.COMMAND_TIMEOUT_S, () -> {
+            for (Broker broker : servers.brokers()) {
+                if (Files.deleteIfExists(Path.of(request + broker.id().orElseThrow()))) {
+                    Fault.ENDED.strike(broker);
+                    Fault.ENDED.heal(broker);
+                }
+            }
+            return roll.isDone();
+        });
+        roll.join();
     }
 
     private void changeRole(Runnable change) {

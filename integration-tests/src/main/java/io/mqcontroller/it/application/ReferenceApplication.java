@@ -16,6 +16,7 @@ import io.mqcontroller.it.process.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,7 @@ public final class ReferenceApplication implements AutoCloseable {
     private final ManagedProcess process;
     private final ParsedOutput<Send> sends;
     private final ParsedOutput<Delivery> deliveries;
+    private final Set<MessageKind> kinds = EnumSet.complementOf(EnumSet.of(MessageKind.REQUEST));
 
     /** @param process the client driver's command {@code application}, wherever it runs */
     public ReferenceApplication(ManagedProcess process) {
@@ -69,6 +71,13 @@ public final class ReferenceApplication implements AutoCloseable {
 
     public List<Send> sends() {
         return sends.get();
+    }
+
+    /** Adds request-reply to the other kinds of message, and waits for the first replies. */
+    public void startRequests() {
+        instruct("start-requests");
+        kinds.add(MessageKind.REQUEST);
+        awaitAcknowledged(MessageKind.REQUEST, 2);
     }
 
     /** Waits until this many more messages of a kind are acknowledged. */
@@ -122,7 +131,7 @@ public final class ReferenceApplication implements AutoCloseable {
 
     /** Waits until each consumer group has processed each of its kinds of message. */
     public void awaitEachKind() {
-        for (MessageKind kind : MessageKind.values()) {
+        for (MessageKind kind : kinds) {
             await(
                     kind + " messages are consumed",
                     () -> deliveries.get().stream()

@@ -11,6 +11,9 @@ import javax.net.SocketFactory;
 
 /** Runs the cluster of the reference application, and gives the operator and applications their credentials. */
 public final class ReferenceCluster implements AutoCloseable {
+    /** Enough for a roll. */
+    static final int COMMAND_TIMEOUT_S = 600;
+
     private final TestCluster servers;
     private final Optional<SecurityFiles> security;
 
@@ -89,7 +92,7 @@ public final class ReferenceCluster implements AutoCloseable {
         words.addAll(List.of(arguments));
         OperatorCommand.Result result = new OperatorCommand(
                         servers.folder(), servers.controllers().addresses().replace(';', ','))
-                .run(words.toArray(new String[0]));
+                .runWithin(COMMAND_TIMEOUT_S, words.toArray(new String[0]));
         if (result.exitCode() != 0) {
             throw new AssertionError("mqctl " + String.join(" ", arguments) + ": " + result + servers.describe());
         }

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.client;
 
+import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Apache's client in a process of its own, through the client driver. */
 public final class ClientProcess implements AutoCloseable {
@@ -157,10 +157,7 @@ public final class ClientProcess implements AutoCloseable {
 
     /** When a consumer first received each key, by the wall clock. */
     public Map<String, Long> receivedAtMs() {
-        return lines().stream()
-                .filter(line -> line.startsWith("RECV "))
-                .map(line -> line.split(" "))
-                .collect(Collectors.toMap(part -> part[2], part -> Long.parseLong(part[1]), Math::min));
+        return Receptions.parse(lines()).firstAtMs();
     }
 
     /** Lets the client finish what it has begun and end. */

@@ -12,7 +12,9 @@ public enum Delay {
     /** Until the first consumer has a transaction that was committed immediately. */
     TRANSACTION,
     /** Until the first consumer has a delayed or timed message. */
-    SCHEDULED;
+    SCHEDULED,
+    /** From a request until its reply, so it includes a pause of sends. */
+    REPLY;
 
     /** The consumers of which the first ends this delay; none if it is not measured for this kind. */
     List<ConsumerKind> consumersOf(MessageKind kind) {
@@ -20,6 +22,7 @@ public enum Delay {
             case PUSH, LITE_PULL, POP, ORDERLY ->
                 kind.isImmediate() ? List.of(ConsumerKind.valueOf(name())) : List.of();
             case TRANSACTION -> kind == MessageKind.TRANSACTION ? kind.consumers() : List.of();
+            case REPLY -> List.of();
             case SCHEDULED -> kind.delayMs() > 0 ? kind.consumers() : List.of();
         };
     }

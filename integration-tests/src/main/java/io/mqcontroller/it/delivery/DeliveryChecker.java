@@ -87,6 +87,9 @@ public final class DeliveryChecker {
 
     private OptionalLong delayMs(Delay delay, Send send) {
         MessageKind kind = MessageKind.of(send.key());
+        if (delay == Delay.REPLY && kind == MessageKind.REQUEST) {
+            return OptionalLong.of(send.endMs() - send.startMs());
+        }
         return delay.consumersOf(kind).stream()
                 .flatMap(consumer -> Stream.ofNullable(firstDeliveries.get(new Receipt(send.key(), consumer))))
                 .mapToLong(first -> Math.max(0, first.startMs() - send.endMs() - kind.delayMs()))

@@ -16,7 +16,9 @@ public enum MessageKind {
     DELAYED,
     TIMED,
     /** The push and pop consumers reject its first delivery. */
-    RETRIED;
+    RETRIED,
+    /** Counts as acknowledged when the push consumer's reply has arrived. */
+    REQUEST;
 
     public static MessageKind of(String key) {
         return valueOf(key.substring(0, key.indexOf('-')));

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.grpc;
 
+import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.nio.file.Path;
@@ -16,11 +17,11 @@ public final class GrpcApplication implements AutoCloseable {
     private final String title;
     private final ManagedProcess process;
 
-    GrpcApplication(GrpcLibrary library, String proxy, String endpoints, String topic, Path folder) {
+    GrpcApplication(GrpcLibrary library, String proxy, String endpoints, String topic, TopicType type, Path folder) {
         title = library + ", " + proxy;
         Path home = folder.resolve("home-" + topic);
         List<String> command = new ArrayList<>(library.command(home));
-        command.addAll(List.of(endpoints, topic, SEND_PAUSE_MS));
+        command.addAll(List.of(endpoints, topic, SEND_PAUSE_MS, type.name()));
         process = ManagedProcess.start(topic, folder, command, Map.of("HOME", home.toString()));
     }
 
@@ -55,6 +56,16 @@ public final class GrpcApplication implements AutoCloseable {
                 .filter(line -> line.startsWith("RECV ") && line.endsWith(" " + consumer))
                 .map(line -> line.split(" ")[2])
                 .toList();
+    }
+
+    public Receptions receptionsOf(String consumer) {
+        return Receptions.parse(
+                lines().stream().filter(line -> line.endsWith(" " + consumer)).toList());
+    }
+
+    public int repeatsOf(String consumer) {
+        List<String> received = receivedBy(consumer);
+        return received.size() - Set.copyOf(received).size();
     }
 
     public List<String> notReceivedBy(String consumer, List<String> keys) {

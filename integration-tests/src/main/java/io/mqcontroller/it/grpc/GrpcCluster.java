@@ -4,6 +4,7 @@ import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.operator.AdminSession;
+import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ManagedProcess;
@@ -110,33 +111,64 @@ public final class GrpcCluster implements AutoCloseable {
         stopApplications();
         endpoints.values().forEach(this::awaitProxy);
         String ofSlave = endpoints.get(slave());
-        startApplication(GrpcLibrary.JAVA, "separate proxy", separateEndpoint);
-        startApplication(GrpcLibrary.JAVA, "proxies in both brokers", endpoints.get(cluster.master()) + ";" + ofSlave);
-        startApplication(GrpcLibrary.NODE, "separate proxy", separateEndpoint);
-        startApplication(GrpcLibrary.NODE, "proxy in the surviving broker", ofSlave);
+        startApplication(GrpcLibrary.JAVA, TopicType.NORMAL, "separate proxy", separateEndpoint);
+        startApplication(
+                GrpcLibrary.JAVA,
+                TopicType.NORMAL,
+                "proxies in both brokers",
+                endpoints.get(cluster.master()) + ";" + ofSlave);
+        startApplication(GrpcLibrary.NODE, TopicType.NORMAL, "separate proxy", separateEndpoint);
+        startApplication(GrpcLibrary.NODE, TopicType.NORMAL, "proxy in the surviving broker", ofSlave);
         awaitMoreSends(40);
         return List.copyOf(applications);
     }
 
-    private void startApplication(GrpcLibrary library, String proxy, String endpoint) {
+    /** Adds an application behind the separate proxy. */
+    public GrpcApplication startJavaApplication(TopicType type) {
+        return startApplication(GrpcLibrary.JAVA, type, type + " topic", separateEndpoint);
+    }
+
+    private GrpcApplication startApplication(GrpcLibrary library, TopicType type, String proxy, String endpoint) {
         String topic = "grpc-" + ++topics;
+        administer("updateTopic", "-t " + topic + " -r 4 -w 4 -a +message.type=" + type);
+        if (type != TopicType.NORMAL) {
+            administer(
+                    "updateSubGroup",
+                    "-g " + topic + "-push -o true"
+                            + (type == TopicType.LITE ? " --attributes +lite.bind.topic=" + topic : ""));
+        }
+        GrpcApplication application = new GrpcApplication(library, proxy, endpoint, topic, type, cluster.folder());
+        applications.add(application);
+        return application;
+    }
+
+    private void administer(String command, String options) {
         cluster.await(
-                "topic " + topic + " is created",
+                command,
                 60,
-                () -> admin.run(
-                        "updateTopic",
-                        "-c",
-                        Broker.CLUSTER,
-                        "-t",
-                        topic,
-                        "-r",
-                        "4",
-                        "-w",
-                        "4",
-                        "-a",
-                        "+message.type=NORMAL"),
+                () -> admin.run(command, (options + " -c " + Broker.CLUSTER).split(" ")),
                 output -> output.contains("success"));
-        applications.add(new GrpcApplication(library, proxy, endpoint, topic, cluster.folder()));
+    }
+
+    public void switchOver() {
+        OperatorCommand mqctl = new OperatorCommand(
+                cluster.folder(), cluster.controllers().addresses().replace(';', ','));
+        cluster.await(
+                "a slave is eligible, and master",
+                60,
+                () -> mqctl.run("group", "switchover", cluster.groupName()),
+                result -> result.exitCode() == 0);
+        cluster.awaitAllInSync();
+    }
+
+    /** A message whose delivery was interrupted returns after its invisible time, which is a minute for a push consumer. */
+    public void awaitReceived(GrpcApplication application, String consumer) {
+        List<String> acknowledged = application.acknowledgedSince(0);
+        cluster.await(
+                application + ": the " + consumer + " consumer has every acknowledged message",
+                150,
+                () -> application.notReceivedBy(consumer, acknowledged),
+                List::isEmpty);
     }
 
     /** Waits until each application has had this many more messages acknowledged. */

@@ -11,15 +11,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Divides the violations of a run into the listed and the unlisted ones, with one line for each event and cause. */
-record Judgement(List<String> listed, List<String> unlisted) {
-    /** @param windows one for each event, in the same order */
-    static Judgement of(
-            List<Violation> violations,
-            List<ReferenceEvent> events,
-            List<EventWindow> windows,
-            List<ExpectedFailure> expected) {
-        Judgement judgement = new Judgement(new ArrayList<>(), new ArrayList<>());
+/** Finds the violations of a run that its events do not permit. */
+final class Judgement {
+    private Judgement() {}
+
+    /**
+     * Returns a line for each event and check that has failed.
+     *
+     * @param windows one for each event, in the same order
+     */
+    static List<String> failures(List<Violation> violations, List<ReferenceEvent> events, List<EventWindow> windows) {
+        List<String> failures = new ArrayList<>();
         List<Violation> pending = new ArrayList<>(violations);
         // Starting clients time out and rebalance. Any other violation before the first window, or after the last,
         // counts there.
@@ -28,46 +30,16 @@ record Judgement(List<String> listed, List<String> unlisted) {
         for (int i = 0; i < events.size(); i++) {
             long endMs =
                     i == events.size() - 1 ? Long.MAX_VALUE : windows.get(i).endMs();
-            judgement.judge(
-                    events.get(i),
-                    windows.get(i),
-                    pending.stream()
-                            .filter(violation -> violation.atMs() < endMs)
-                            .toList(),
-                    expected);
+            ReferenceEvent event = events.get(i);
+            EventWindow window = windows.get(i);
+            pending.stream()
+                    .filter(violation -> violation.atMs() < endMs && !event.permits(violation, window))
+                    .collect(Collectors.groupingBy(Violation::check, TreeMap::new, Collectors.toList()))
+                    .forEach((check, found) -> failures.add("%s at %s: %s, such as %s"
+                            .formatted(check, event, countByKind(found), found.subList(0, Math.min(3, found.size())))));
             pending.removeIf(violation -> violation.atMs() < endMs);
         }
-        return judgement;
-    }
-
-    private void judge(
-            ReferenceEvent event, EventWindow window, List<Violation> violations, List<ExpectedFailure> expected) {
-        List<Violation> rest = new ArrayList<>(violations);
-        rest.removeIf(violation -> event.permits(violation, window));
-        for (ExpectedFailure failure : expected) {
-            List<Violation> covered = rest.stream()
-                    .filter(violation -> failure.covers(event, violation))
-                    .toList();
-            rest.removeAll(covered);
-            if (failure.events().contains(event)) {
-                String label = failure.check() == Check.LOST ? "KNOWN LOSS" : "expected failure";
-                listed.add("%s at %s: %s (%s: %s)"
-                        .formatted(
-                                label,
-                                event,
-                                failure.defect(),
-                                failure.check(),
-                                covered.isEmpty() ? "not in this run" : countByKind(covered)));
-            }
-        }
-        addUnlisted(event, rest);
-    }
-
-    private void addUnlisted(ReferenceEvent event, List<Violation> violations) {
-        violations.stream()
-                .collect(Collectors.groupingBy(Violation::check, TreeMap::new, Collectors.toList()))
-                .forEach((check, found) -> unlisted.add("%s at %s: %s, such as %s"
-                        .formatted(check, event, countByKind(found), found.subList(0, Math.min(3, found.size())))));
+        return failures;
     }
 
     private static Map<MessageKind, Long> countByKind(List<Violation> violations) {

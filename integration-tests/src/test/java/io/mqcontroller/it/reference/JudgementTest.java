@@ -1,37 +1,23 @@
 package io.mqcontroller.it.reference;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.delivery.EventWindow;
-import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.delivery.Violation;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks which violations fail a run. */
 class JudgementTest {
-    private static final ExpectedFailure LISTED = new ExpectedFailure(
-            "a defect", Check.LOST, Set.of(MessageKind.TIMED), Set.of(ReferenceEvent.MASTER_KILLED));
-
     @Test
-    void aListedLossPassesAndStaysVisible() {
-        assertEquals(
-                new Judgement(List.of("KNOWN LOSS at master-killed: a defect (lost: {TIMED=1})"), List.of()),
-                judge(Check.LOST, "TIMED-1", 150));
-    }
-
-    @Test
-    void anEntryCoversOnlyItsCheckKindAndEvent() {
-        assertTrue(fails(Check.PHANTOM, "TIMED-1", 150));
-        assertTrue(fails(Check.LOST, "SYNC-1", 150));
-        assertTrue(fails(Check.LOST, "TIMED-1", 250));
+    void aKillMayRepeatAMessageButNotLoseIt() {
+        assertFalse(fails(Check.REPEATED, "TIMED-1", 150));
+        assertTrue(fails(Check.LOST, "TIMED-1", 150));
     }
 
     @ParameterizedTest
@@ -53,14 +39,10 @@ class JudgementTest {
     }
 
     private static boolean fails(Check check, String key, long atMs) {
-        return !judge(check, key, atMs).unlisted().isEmpty();
-    }
-
-    private static Judgement judge(Check check, String key, long atMs) {
-        return Judgement.of(
-                List.of(new Violation(check, key, atMs, "doctored")),
-                List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.NO_FAULT),
-                List.of(new EventWindow("killed", 100, 150, 200), new EventWindow("none", 200, 250, 300)),
-                List.of(LISTED));
+        return !Judgement.failures(
+                        List.of(new Violation(check, key, atMs, "doctored")),
+                        List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.NO_FAULT),
+                        List.of(new EventWindow("killed", 100, 150, 200), new EventWindow("none", 200, 250, 300)))
+                .isEmpty();
     }
 }

@@ -1,6 +1,6 @@
 package io.mqcontroller.it.reference;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.it.application.EventRunner;
 import io.mqcontroller.it.application.ReferenceApplication;
@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the reference application on a secured cluster with the recommended settings, and fails on any unlisted failure. */
+/** Runs the reference application on a secured cluster with the recommended settings, and fails on any violation that an event does not permit. */
 @Tag("exclusive")
 class ReferenceApplicationIT {
     @Test
@@ -55,11 +55,7 @@ class ReferenceApplicationIT {
 
             Report.line("reference application, secured, " + title + ":\n"
                     + EventTable.of(checker.reports(runner.windows())));
-            Judgement judgement = Judgement.of(checker.violations(), events, runner.windows(), ExpectedFailure.ALL);
-            judgement.listed().forEach(Report::line);
-            assertTrue(
-                    judgement.unlisted().isEmpty(),
-                    () -> "ExpectedFailure does not list:\n" + String.join("\n", judgement.unlisted()));
+            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows()));
             application.awaitEachKind();
         }
     }

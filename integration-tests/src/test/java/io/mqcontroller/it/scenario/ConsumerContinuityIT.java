@@ -10,14 +10,13 @@ import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +42,8 @@ class ConsumerContinuityIT extends ClusterScenario {
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("timerWheelEnable", "true")
+                .brokerKey("transactionTimeOut", "100")
+                .brokerKey("transactionCheckInterval", "500")
                 .brokerKey("relaySendsAtStopMillis", "600000"));
     }
 
@@ -87,6 +88,10 @@ class ConsumerContinuityIT extends ClusterScenario {
             int reply = rival.beginReplyTo("holder");
             holder.confirmReply();
             assertEquals(0, rival.await(reply).code());
+            rival.heartbeatAsConsumer();
+            holder.awaitRebalanceNotice();
+            holder.beginTransaction();
+            holder.awaitTransactionCheck();
             rival.send(1);
             int code = puller.await(forwardedPull).code();
             assertEquals(0, code == 0 ? code : puller.await(puller.beginPull(1)).code());
@@ -111,15 +116,13 @@ class ConsumerContinuityIT extends ClusterScenario {
                     "the role has moved",
                     60,
                     view -> view.isMaster(otherThan(former).id().orElseThrow()));
-            List<Send> sent = awaitFlow(workload, List.of(older, newest)).stream()
-                    .filter(send -> send.endMs() >= struckMs)
-                    .toList();
+            List<Send> sent = awaitFlow(workload, List.of(older, newest));
             Report.line("%s: sends paused for %d ms; longest delay of a push consumer: %d ms with 4.9.7, %d ms with %s"
                     .formatted(
                             change,
                             Send.longestSilenceMs(workload.sends(), struckMs),
-                            longestDelayMs(sent, older),
-                            longestDelayMs(sent, newest),
+                            Receptions.parse(older.lines()).longestDelayMs(sent, struckMs),
+                            Receptions.parse(newest.lines()).longestDelayMs(sent, struckMs),
                             Checkout.NEWEST_RELEASE));
         }
         if (change == Change.STOP) {
@@ -146,14 +149,6 @@ class ConsumerContinuityIT extends ClusterScenario {
                         .keySet()
                         .containsAll(keys)));
         return sent;
-    }
-
-    private static long longestDelayMs(List<Send> sent, ClientProcess consumer) {
-        Map<String, Long> receivedMs = consumer.receivedAtMs();
-        return sent.stream()
-                .mapToLong(send -> Objects.requireNonNull(receivedMs.get(send.key())) - send.endMs())
-                .max()
-                .orElseThrow();
     }
 
     private Broker otherThan(Broker master) {

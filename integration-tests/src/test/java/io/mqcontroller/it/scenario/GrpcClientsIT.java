@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
@@ -60,10 +59,10 @@ class GrpcClientsIT {
         grpc.start();
         applications = grpc.startApplications();
 
-        planned("switchover", this::switchOver);
+        planned("switchover", grpc::switchOver);
         awaitAllReceived();
         checkRepetitions();
-        planned("switchover back", this::switchOver);
+        planned("switchover back", grpc::switchOver);
 
         Failover kill = replaceMaster(Fault.KILLED);
         grpc.awaitMoreSends(40);
@@ -122,16 +121,6 @@ class GrpcClientsIT {
         return count;
     }
 
-    private void switchOver() {
-        long to = grpc.slave().id().orElseThrow();
-        cluster.await(
-                "replica " + to + " is eligible, and master",
-                60,
-                () -> MembersTool.switchOver(cluster.controllers().awaitLeader(), to),
-                response -> response.getSwitchOver().getGroup().getMaster() == to);
-        cluster.awaitAllInSync();
-    }
-
     private Failover replaceMaster(Fault fault) {
         Failover failover = new Failover(cluster, fault);
         failover.strike(() -> {});
@@ -139,25 +128,16 @@ class GrpcClientsIT {
         return failover;
     }
 
-    /** A message whose delivery was interrupted returns after its invisible time, which is a minute for a push consumer. */
     private void awaitAllReceived() {
         for (GrpcApplication application : applications) {
-            List<String> acknowledged = application.acknowledgedSince(0);
-            for (String consumer : GrpcApplication.CONSUMERS) {
-                cluster.await(
-                        application + ": the " + consumer + " consumer has every acknowledged message",
-                        150,
-                        () -> application.notReceivedBy(consumer, acknowledged),
-                        List::isEmpty);
-            }
+            GrpcApplication.CONSUMERS.forEach(consumer -> grpc.awaitReceived(application, consumer));
         }
     }
 
     private void checkRepetitions() {
         for (GrpcApplication application : applications) {
             for (String consumer : GrpcApplication.CONSUMERS) {
-                List<String> received = application.receivedBy(consumer);
-                int repeated = received.size() - Set.copyOf(received).size();
+                int repeated = application.repeatsOf(consumer);
                 String finding = "gRPC, %s: the %s consumer received %d messages again"
                         .formatted(application, consumer, repeated);
                 Report.line(finding);

@@ -23,6 +23,8 @@ final class WireClient implements AutoCloseable {
     private static final int SEND = 10;
     private static final int PULL = 11;
     private static final int HEARTBEAT = 34;
+    private static final int CHECK_TRANSACTION = 39;
+    private static final int REBALANCE = 40;
     private static final int LOCK = 41;
     private static final int UNLOCK = 42;
     private static final int REPLY = 324;
@@ -31,6 +33,7 @@ final class WireClient implements AutoCloseable {
     private static final int ACK = 200_051;
     private static final int POLLING_INFO = 200_055;
     private static final int TIMEOUT_MS = 60_000;
+    private static final int MAX_SKIPPED_FRAMES = 20;
     /** No poll and no invisible time ends by itself during a test. */
     private static final long HOUR_MS = 3_600_000;
 
@@ -61,8 +64,46 @@ final class WireClient implements AutoCloseable {
         }
     }
 
+    /** Registers a producer and a consumer, in groups that are named after the topic. */
     void heartbeat() throws IOException {
-        succeed(HEARTBEAT, Map.of(), "{\"clientID\":\"" + id + "\",\"producerDataSet\":[{\"groupName\":\"p\"}]}");
+        heartbeat("{\"groupName\":\"" + topic + "\"}");
+    }
+
+    private void heartbeat(String producers) throws IOException {
+        String body =
+                """
+        {"clientID":"%s","producerDataSet":[%s],"consumerDataSet":[{"groupName":"%s","consumeType":"CONSUME_PASSIVELY",
+         "messageModel":"CLUSTERING","consumeFromWhere":"CONSUME_FROM_FIRST_OFFSET","subscriptionDataSet":[]}]}
+        """
+                        .formatted(id, producers, topic);
+        succeed(HEARTBEAT, Map.of(), body);
+    }
+
+    void heartbeatAsConsumer() throws IOException {
+        heartbeat("");
+    }
+
+    void awaitRebalanceNotice() throws IOException {
+        awaitRequest(REBALANCE);
+    }
+
+    /** Does not wait for the response, which the check may overtake. */
+    void beginTransaction() throws IOException {
+        connection.send(SEND, message(0, "TRAN_MSG\1true\2UNIQ_KEY\1key\2PGROUP\1" + topic), "half");
+    }
+
+    void awaitTransactionCheck() throws IOException {
+        awaitRequest(CHECK_TRANSACTION);
+    }
+
+    private RemotingFrame awaitRequest(int code) throws IOException {
+        for (int skipped = 0; skipped < MAX_SKIPPED_FRAMES; skipped++) {
+            RemotingFrame frame = connection.next(TIMEOUT_MS);
+            if (frame.code() == code) {
+                return frame;
+            }
+        }
+        throw new AssertionError("the broker has sent no request " + code + " to " + id);
     }
 
     void send(int queue) throws IOException {
@@ -80,8 +121,7 @@ final class WireClient implements AutoCloseable {
     }
 
     void confirmReply() throws IOException {
-        RemotingFrame pushed = connection.next(TIMEOUT_MS);
-        assertEquals(PUSH_REPLY, pushed.code());
+        RemotingFrame pushed = awaitRequest(PUSH_REPLY);
         connection.sendRaw(
                 new RemotingFrame(0, 1, pushed.opaque(), "", new TreeMap<>(), new byte[0], pushed.headerType())
                         .encode());

@@ -14,14 +14,17 @@ import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.LitePushConsumer;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.Message;
+import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
 /**
  * Runs a producer, a simple consumer and a push consumer with the client's default timeouts and retries, until standard input is
- * closed. The arguments are {@code ENDPOINTS TOPIC PAUSE_MS}, the last being the time between two sends. It prints:
+ * closed. The arguments are {@code ENDPOINTS TOPIC PAUSE_MS [NORMAL|FIFO|LITE]}, with the pause between two sends. Only a normal
+ * topic gets the simple consumer. It prints:
  *
  * <pre>
  * SEND start end ok|unknown key -1 -1 detail
@@ -34,14 +37,22 @@ public final class GrpcDriver {
     private static final Duration INVISIBLE = Duration.ofSeconds(10);
 
     private static final int BATCH = 32;
+    private static final int SEQUENCES = 4;
+
+    private enum TopicType {
+        NORMAL,
+        FIFO,
+        LITE
+    }
 
     private final ClientServiceProvider clients = ClientServiceProvider.loadService();
     private final ClientConfiguration configuration;
     private final String topic;
     private final long pauseMs;
+    private final TopicType type;
     private long sent;
 
-    private GrpcDriver(String endpoints, String topic, long pauseMs) {
+    private GrpcDriver(String endpoints, String topic, long pauseMs, TopicType type) {
         ClientConfigurationBuilder builder =
                 ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(Boolean.getBoolean("tls.enable"));
         String user = System.getProperty("it.user");
@@ -52,12 +63,14 @@ public final class GrpcDriver {
         configuration = builder.build();
         this.topic = topic;
         this.pauseMs = pauseMs;
+        this.type = type;
     }
 
     public static void main(String[] args) {
         // The clients' threads would keep the process alive.
         try {
-            new GrpcDriver(args[0], args[1], Long.parseLong(args[2])).start();
+            TopicType type = args.length > 3 ? TopicType.valueOf(args[3]) : TopicType.NORMAL;
+            new GrpcDriver(args[0], args[1], Long.parseLong(args[2]), type).start();
             System.in.transferTo(OutputStream.nullOutputStream());
             System.exit(0);
         } catch (ClientException | IOException | RuntimeException e) {
@@ -72,31 +85,60 @@ public final class GrpcDriver {
                 .setClientConfiguration(configuration)
                 .setTopics(topic)
                 .build();
-        SimpleConsumer simple = clients.newSimpleConsumerBuilder()
-                .setClientConfiguration(configuration)
-                .setConsumerGroup(topic + "-simple")
-                .setSubscriptionExpressions(subscription)
-                .setAwaitDuration(LONG_POLL)
-                .build();
-        clients.newPushConsumerBuilder()
-                .setClientConfiguration(configuration)
-                .setConsumerGroup(topic + "-push")
-                .setSubscriptionExpressions(subscription)
-                .setMessageListener(message -> {
-                    report(message, "push");
-                    return ConsumeResult.SUCCESS;
-                })
-                .build();
-        repeat(() -> receive(simple));
+        if (type == TopicType.NORMAL) {
+            SimpleConsumer simple = clients.newSimpleConsumerBuilder()
+                    .setClientConfiguration(configuration)
+                    .setConsumerGroup(topic + "-simple")
+                    .setSubscriptionExpressions(subscription)
+                    .setAwaitDuration(LONG_POLL)
+                    .build();
+            repeat(() -> receive(simple));
+        }
+        if (type == TopicType.LITE) {
+            startLiteConsumer();
+        } else {
+            clients.newPushConsumerBuilder()
+                    .setClientConfiguration(configuration)
+                    .setConsumerGroup(topic + "-push")
+                    .setSubscriptionExpressions(subscription)
+                    .setMessageListener(GrpcDriver::onPush)
+                    .build();
+        }
         repeat(() -> send(producer));
     }
 
-    private void send(Producer producer) {
-        String key = topic + "-" + sent++;
-        Message message = clients.newMessageBuilder()
-                .setTopic(topic)
-                .setBody(key.getBytes(StandardCharsets.UTF_8))
+    private void startLiteConsumer() throws ClientException {
+        LitePushConsumer consumer = clients.newLitePushConsumerBuilder()
+                .setClientConfiguration(configuration)
+                .setConsumerGroup(topic + "-push")
+                .bindTopic(topic)
+                .setMessageListener(GrpcDriver::onPush)
                 .build();
+        for (int number = 0; number < SEQUENCES; number++) {
+            consumer.subscribeLite(sequenceOf(number));
+        }
+    }
+
+    private static String sequenceOf(long number) {
+        return "sequence" + number % SEQUENCES;
+    }
+
+    private static ConsumeResult onPush(MessageView message) {
+        report(message, "push");
+        return ConsumeResult.SUCCESS;
+    }
+
+    private void send(Producer producer) {
+        String sequence = sequenceOf(sent);
+        String key = topic + "-" + sent++;
+        MessageBuilder builder =
+                clients.newMessageBuilder().setTopic(topic).setBody(key.getBytes(StandardCharsets.UTF_8));
+        Message message =
+                switch (type) {
+                    case NORMAL -> builder.build();
+                    case FIFO -> builder.setMessageGroup(sequence).build();
+                    case LITE -> builder.setLiteTopic(sequence).build();
+                };
         long startMs = System.currentTimeMillis();
         String outcome;
         try {

@@ -30,6 +30,10 @@ public final class ApplicationCommand {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             switch (line) {
+                case "start-requests" -> {
+                    consumers.startReplying();
+                    senders.schedule(Kind.REQUEST);
+                }
                 case "stop-sending" -> senders.stop();
                 case "leave" -> consumers.stopSecondOrderly();
                 case "join" -> consumers.joinSecondOrderly();
@@ -38,8 +42,9 @@ public final class ApplicationCommand {
                 case "read" -> read(target, target.topic());
                 case "read-ordered" -> read(target, target.orderedTopic());
                 default ->
-                    throw new IllegalArgumentException("unknown instruction \"" + line
-                            + "\"; expected stop-sending, leave, join, hold, release, read or read-ordered");
+                    throw new IllegalArgumentException(
+                            "unknown instruction \"" + line
+                                    + "\"; expected start-requests, stop-sending, leave, join, hold, release, read or read-ordered");
             }
             CommandReport.line("DONE " + line);
         }

@@ -12,6 +12,8 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.utils.MessageUtil;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -22,12 +24,15 @@ final class Consumers {
     private static final long ORDERLY_HANDLER_MS = 50;
 
     private final Target target;
+    private final DefaultMQProducer replies;
     private Optional<DefaultMQPushConsumer> secondOrderly = Optional.empty();
     /** The first orderly consumer's handlers return only while this is open. */
     private volatile CountDownLatch gate = new CountDownLatch(0);
 
     Consumers(Target target) {
         this.target = target;
+        replies = new DefaultMQProducer(target.group("replies"), Credentials.hook());
+        target.configure(replies);
     }
 
     void start() throws Exception {
@@ -36,6 +41,10 @@ final class Consumers {
         startConcurrent(false);
         startConcurrent(true);
         Startup.retry(this::startLitePull);
+    }
+
+    void startReplying() throws MQClientException {
+        replies.start();
     }
 
     void joinSecondOrderly() throws Exception {
@@ -76,7 +85,7 @@ final class Consumers {
         });
     }
 
-    private static ConsumeConcurrentlyStatus process(MessageExt message, boolean pop) {
+    private ConsumeConcurrentlyStatus process(MessageExt message, boolean pop) {
         if (Kind.valueOf(message.getTags()) == Kind.RETRIED && message.getReconsumeTimes() == 0) {
             return ConsumeConcurrentlyStatus.RECONSUME_LATER;
         }
@@ -86,7 +95,20 @@ final class Consumers {
         } else {
             report(pop ? "POP" : "PUSH", 1, System.currentTimeMillis(), message);
         }
+        if (!pop && Kind.valueOf(message.getTags()) == Kind.REQUEST) {
+            reply(message);
+        }
         return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
+    }
+
+    private void reply(MessageExt request) {
+        try {
+            replies.send(MessageUtil.createReplyMessage(request, request.getBody()));
+        } catch (Exception e) {
+            // The requester reports a failed send.
+            CommandReport.line(
+                    "NOT_REPLIED " + request.getKeys() + " " + e.toString().replace('\n', ' '));
+        }
     }
 
     private DefaultMQPushConsumer startOrderly(int instance) throws Exception {

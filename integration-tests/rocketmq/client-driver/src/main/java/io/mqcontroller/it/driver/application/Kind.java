@@ -10,7 +10,8 @@ enum Kind {
     CHECKED(500),
     DELAYED(500),
     TIMED(500),
-    RETRIED(500);
+    RETRIED(500),
+    REQUEST(500);
 
     final long periodMs;
 

@@ -45,13 +45,13 @@ final class Provisioning {
                 admin.examineBrokerClusterInfo().getBrokerAddrTable().get(brokerGroup);
         Map<Long, String> addresses = brokers == null ? Map.of() : new TreeMap<>(brokers.getBrokerAddrs());
         String master = addresses.get(MixAll.MASTER_ID);
-        if (master == null) {
+        if (brokers == null || master == null) {
             throw new IllegalStateException(
                     target.nameServer() + " lists no master of " + brokerGroup + "; start the group first");
         }
         if (Credentials.hasSeparateAdmin()) {
             for (String address : addresses.values()) {
-                createUser(address);
+                createUser(address, brokers.getCluster());
             }
         }
         for (String role : List.of("push", "lite-pull", "pop", "orderly")) {
@@ -67,7 +67,7 @@ final class Provisioning {
         admin.setMessageRequestMode(master, target.topic(), target.group("pop"), MessageRequestMode.POP, 0, TIMEOUT_MS);
     }
 
-    private void createUser(String broker) throws Exception {
+    private void createUser(String broker, String cluster) throws Exception {
         String user = System.getProperty("it.user");
         if (admin.getUser(broker, user) == null) {
             admin.createUser(broker, user, System.getProperty("it.password"), "Normal");
@@ -76,6 +76,7 @@ final class Provisioning {
                 "Topic:" + target.name() + "*",
                 "Group:" + target.name() + "*",
                 "Group:" + ReadCommand.GROUP,
+                "Topic:" + MixAll.getReplyTopic(cluster),
                 // A pop consumer requests the assignment of its retry topic.
                 "Topic:" + MixAll.getRetryTopic(target.group("pop")));
         admin.createAcl(broker, "User:" + user, resources, List.of("Pub", "Sub", "Get"), List.of(), "Allow");

@@ -4,6 +4,7 @@ import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import io.mqcontroller.it.driver.send.ProduceCommand;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -16,10 +17,12 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
 
 /** Sends every kind of message through one producer, and reports each outcome as the application sees it, after the retries. */
 final class Senders {
@@ -42,21 +45,23 @@ final class Senders {
 
     void start() throws MQClientException {
         producer.start();
-        for (Kind kind : Kind.values()) {
-            AtomicLong numbers = new AtomicLong();
-            Semaphore idle = new Semaphore(kind == Kind.SYNC ? SYNC_CALLERS : 1);
-            Runnable tick = () -> {
-                if (idle.tryAcquire()) {
-                    callers.execute(() -> {
-                        sendAndReport(kind, numbers.getAndIncrement());
-                        idle.release();
-                    });
-                }
-            };
-            // Tests with short timers measure no pauses, and share the cores with other clients.
-            long periodMs = Target.SHORT_TIMERS ? Math.max(500, kind.periodMs) : kind.periodMs;
-            clock.scheduleWithFixedDelay(tick, 0, periodMs, TimeUnit.MILLISECONDS);
-        }
+        EnumSet.complementOf(EnumSet.of(Kind.REQUEST)).forEach(this::schedule);
+    }
+
+    void schedule(Kind kind) {
+        AtomicLong numbers = new AtomicLong();
+        Semaphore idle = new Semaphore(kind == Kind.SYNC || kind == Kind.REQUEST ? SYNC_CALLERS : 1);
+        Runnable tick = () -> {
+            if (idle.tryAcquire()) {
+                callers.execute(() -> {
+                    sendAndReport(kind, numbers.getAndIncrement());
+                    idle.release();
+                });
+            }
+        };
+        // Tests with short timers measure no pauses, and share the cores with other clients.
+        long periodMs = Target.SHORT_TIMERS ? Math.max(500, kind.periodMs) : kind.periodMs;
+        clock.scheduleWithFixedDelay(tick, 0, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /** Returns when every send is reported. The producer keeps responding to transaction checks. */
@@ -93,6 +98,7 @@ final class Senders {
     private SendResult send(Kind kind, Message message, long number) throws Exception {
         return switch (kind) {
             case SYNC, RETRIED -> producer.send(message);
+            case REQUEST -> request(message);
             case ASYNC -> sendAsynchronously(message).get();
             case ORDERED ->
                 producer.send(message, (queues, sent, argument) -> queues.get((int) (number % queues.size())), number);
@@ -106,6 +112,13 @@ final class Senders {
                 yield producer.send(message);
             }
         };
+    }
+
+    /** The reply stands for the acknowledgement, which the client keeps to itself. */
+    private SendResult request(Message message) throws Exception {
+        producer.request(message, producer.getSendMsgTimeout());
+        return new SendResult(
+                SendStatus.SEND_OK, "replied", "replied", new MessageQueue(message.getTopic(), "", -1), -1);
     }
 
     private CompletableFuture<SendResult> sendAsynchronously(Message message) throws Exception {

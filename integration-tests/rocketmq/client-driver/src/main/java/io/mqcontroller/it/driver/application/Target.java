@@ -22,6 +22,7 @@ record Target(String nameServer, String name) {
     void configure(ClientConfig client) {
         client.setNamesrvAddr(nameServer);
         client.setPollNameServerInterval(Integer.getInteger("it.routeRefreshMs", client.getPollNameServerInterval()));
+        client.setHeartbeatBrokerInterval(Integer.getInteger("it.heartbeatMs", client.getHeartbeatBrokerInterval()));
         if (SHORT_TIMERS) {
             client.setHeartbeatBrokerInterval(2_000);
             client.setPersistConsumerOffsetInterval(1_000);

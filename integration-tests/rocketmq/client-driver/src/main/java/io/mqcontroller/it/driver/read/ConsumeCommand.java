@@ -44,7 +44,7 @@ public final class ConsumeCommand {
         }
     }
 
-    private static DefaultMQPushConsumer consumer(String[] args) throws MQClientException {
+    public static DefaultMQPushConsumer consumer(String[] args) throws MQClientException {
         DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(Credentials.hook());
         consumer.setConsumerGroup(args[2]);
         consumer.setNamesrvAddr(args[0]);

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.driver.send;
 
+import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -10,13 +11,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.impl.MQClientManager;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 
 /**
  * {@code paced NAMESRV TOPIC KEY_PREFIX RATE_PER_S BROKER_GROUP}: starts synchronous sends at a fixed rate, however long earlier ones
- * take, with RocketMQ's default timeout and retries.
+ * take, with RocketMQ's default timeout and retries. A push consumer shares the producer's routes.
  *
  * <p>Routes are refreshed at the default interval, but the caller sets the phase. A line of the input causes a refresh, and gives the
  * milliseconds until the next one. The response is {@code ROUTE master}.
@@ -29,6 +31,12 @@ public final class PacedCommand {
         long refreshIntervalMs = producer.getPollNameServerInterval();
         producer.setPollNameServerInterval(Integer.MAX_VALUE);
         producer.start();
+        DefaultMQPushConsumer consumer = ConsumeCommand.start(() -> {
+            DefaultMQPushConsumer made =
+                    ConsumeCommand.consumer(new String[] {args[0], args[1], args[2] + "-consumer"});
+            made.setInstanceName(producer.getInstanceName());
+            return made;
+        });
         ProduceCommand sender = new ProduceCommand(args, producer);
         // The send timeout bounds the number of threads.
         ExecutorService sends = Executors.newCachedThreadPool();
@@ -56,6 +64,7 @@ public final class PacedCommand {
         timers.shutdown();
         sends.shutdown();
         sends.awaitTermination(30, TimeUnit.SECONDS);
+        consumer.shutdown();
         producer.shutdown();
     }
 

@@ -36,7 +36,7 @@ public final class AgentCore {
         lease = new ControllerLease(shared);
         peers = new PeerConfirmation(shared, lease, keeper);
         permit = new WriteFencing(shared, lease, keeper, peers, promises);
-        heartbeats = new Heartbeats(shared, search, requests, keeper, lease, permit, peers, roles);
+        heartbeats = new Heartbeats(shared, search, requests, keeper, lease, permit, peers, roles, promises);
         masterWatch = new MasterWatch(shared, search, heartbeats);
         periodicRequests = new PeriodicRequests(shared, search, requests, roles);
         shutdown = new Shutdown(shared, search, keeper, roles, heartbeats);

@@ -22,6 +22,7 @@ final class Heartbeats implements AgentTask {
     private final WriteFencing permit;
     private final PeerConfirmation peers;
     private final RoleSwitch roles;
+    private final Promises promises;
     private long dueMs = SharedState.NEVER;
     private long lastStrong;
     private long firstResigned = Long.MAX_VALUE;
@@ -36,7 +37,8 @@ final class Heartbeats implements AgentTask {
             ControllerLease lease,
             WriteFencing permit,
             PeerConfirmation peers,
-            RoleSwitch roles) {
+            RoleSwitch roles,
+            Promises promises) {
         this.shared = shared;
         this.search = search;
         this.requests = requests;
@@ -45,6 +47,7 @@ final class Heartbeats implements AgentTask {
         this.permit = permit;
         this.peers = peers;
         this.roles = roles;
+        this.promises = promises;
     }
 
     /** Sends the next heartbeat at once: the leader should know what is new here. */
@@ -85,6 +88,10 @@ final class Heartbeats implements AgentTask {
         }
     }
 
+    private String unfit() {
+        return roles.unfit().isEmpty() ? promises.unfit() : roles.unfit();
+    }
+
     /** A switchover or an election may be waiting for these changes, so they do not wait for the next heartbeat. */
     private void noteChanges() {
         // Only the end of a block is urgent: until the leader knows of it, it shows the group as not writable.
@@ -92,8 +99,8 @@ final class Heartbeats implements AgentTask {
             soon();
         }
         blockedSaid = permit.blocksMaster();
-        if (!roles.unfit().equals(unfitSaid)) {
-            unfitSaid = roles.unfit();
+        if (!unfit().equals(unfitSaid)) {
+            unfitSaid = unfit();
             shared.actions.note(
                     AgentAction.Note.Kind.PROBLEM,
                     unfitSaid.isEmpty() ? "fit to be master again" : "not fit to be master: " + unfitSaid);
@@ -145,7 +152,7 @@ final class Heartbeats implements AgentTask {
                 report.wantedAckRule(),
                 settings.learner(),
                 resigns || roles.declinesElections(),
-                roles.unfit(),
+                unfit(),
                 status(),
                 handOver(resigns),
                 shared.nowMs - shared.registeredAtMs,

@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * without its successor, which is a member of the set and stops copying before it takes writes.
  */
 final class Promises implements AgentTask {
+    /** As long as a former master holds sends. The promise of a default lease is shorter. */
+    private static final long TOLERABLE_WAIT_MS = 2_500;
+
     private final SharedState shared;
     private final List<Promise> given = new ArrayList<>();
     private final SortedMap<Long, Long> asked = new TreeMap<>();
@@ -60,6 +63,16 @@ final class Promises implements AgentTask {
                 .mapToLong(Promise::untilMs)
                 .max()
                 .orElse(WriteFencing.FENCED);
+    }
+
+    /** Why a switchover to this replica would fail sends; empty if it would not. No master can release the promise of the start. */
+    String unfit() {
+        boolean bound = given.stream()
+                .anyMatch(promise -> promise.masterEpoch == SharedState.NO_EPOCH
+                        && promise.untilMs - shared.nowMs > TOLERABLE_WAIT_MS);
+        return bound && shared.state == AgentState.SLAVE
+                ? "it has just started, and must wait for masterLeaseMillis before it accepts writes"
+                : "";
     }
 
     private boolean mayTell() {

@@ -213,6 +213,14 @@ final class AgentHarness {
 
     /** The default settings, but for the replica's part in elections. */
     static AgentSettings settings(int priority, boolean learner, LeaseMode mode) {
+        return settings(
+                priority,
+                learner,
+                mode,
+                AgentSettings.defaults("C", "b", "b1:10911", "b1:10912").leaseMs());
+    }
+
+    static AgentSettings settings(int priority, boolean learner, LeaseMode mode, long leaseMs) {
         AgentSettings settings = AgentSettings.defaults("C", "b", "b1:10911", "b1:10912");
         return new AgentSettings(
                 settings.cluster(),
@@ -222,7 +230,7 @@ final class AgentHarness {
                 priority,
                 learner,
                 mode,
-                settings.leaseMs(),
+                leaseMs,
                 settings.heartbeatIntervalMs(),
                 settings.heartbeatTimeoutMs(),
                 settings.syncBrokerMetadataPeriodMs(),

@@ -209,6 +209,15 @@ class RoleSwitchTest {
     }
 
     @Test
+    void aSlaveIsUnfitWhileALongPromiseOfItsStartWouldBlockWrites() {
+        AgentHarness slave = new AgentHarness(AgentHarness.settings(0, false, LeaseMode.SAFE, 3_000));
+        slave.registered(view(2, 5, 8, 2)).done();
+        assertTrue(slave.heartbeat().unfit().contains("masterLeaseMillis"));
+        slave.pass(900);
+        assertEquals("", slave.heartbeat().unfit());
+    }
+
+    @Test
     void viewsBeforeTheRegistrationDoNotCount() {
         agent.start(identity(1)).greetedByLeader().push(view(1, 5, 8, 1)).is(AgentState.IDENTIFIED);
         assertFalse(agent.did(AgentAction.BecomeMaster.class));

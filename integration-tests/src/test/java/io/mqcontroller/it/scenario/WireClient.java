@@ -186,8 +186,8 @@ final class WireClient implements AutoCloseable {
     private Map<String, String> message(int queue, String property) {
         return fields(
                 queue,
-                "producerGroup=p defaultTopic=TBW102 defaultTopicQueueNums=2 sysFlag=0 bornTimestamp=1 flag=0 properties="
-                        + property);
+                "producerGroup=p defaultTopic=TBW102 defaultTopicQueueNums=2 sysFlag=0 bornTimestamp="
+                        + System.currentTimeMillis() + " flag=0 properties=" + property);
     }
 
     private Map<String, String> pop(int queue, String more) {

@@ -370,6 +370,7 @@ public final class ConfigLoader {
         String host = values.get(Settings.BIND);
         return new ControllerConfig(
                 values.get(Settings.GROUP),
+                values.find(Settings.TOKEN),
                 self,
                 values.get(Settings.INITIAL_STATE).equals("existing"),
                 members,

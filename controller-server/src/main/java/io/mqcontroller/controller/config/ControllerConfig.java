@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * has those that can.
  *
  * @param cluster {@code controllerDLegerGroup}
+ * @param token {@code controllerClusterToken}
  * @param self one of {@code members}
  * @param joins whether a member with an empty store waits to be added to a running cluster
  * @param members all controllers at the first start and where they listen, {@code self} included
@@ -33,6 +34,7 @@ import java.util.TreeMap;
  */
 public record ControllerConfig(
         String cluster,
+        Optional<String> token,
         NodeId self,
         boolean joins,
         SortedMap<NodeId, HostPort> members,
@@ -60,6 +62,11 @@ public record ControllerConfig(
             throw new IllegalArgumentException(
                     "advertised " + advertised.keySet() + " are not the members " + members.keySet());
         }
+    }
+
+    /** The name that stores, snapshots and peers must share. Certificates and brokers know only {@link #cluster}. */
+    public String raftCluster() {
+        return token.map(text -> cluster + "/" + text).orElse(cluster);
     }
 
     /**

@@ -25,6 +25,12 @@ final class Settings {
             ValueType.text("1 to 128 letters, digits, dots, dashes and underscores", "[A-Za-z0-9._-]{1,128}"),
             "Name of the controller cluster, the same on all controllers. Members and stores of another"
                     + " cluster are rejected.");
+    static final Setting<String> TOKEN = fixed(
+            "controllerClusterToken",
+            ValueType.text("1 to 64 letters, digits, dots, dashes and underscores", "[A-Za-z0-9._-]{1,64}"),
+            "",
+            "Tells a restored cluster from its predecessor of the same name. Set a new one for each restore,"
+                    + " the same on all controllers. Members and stores with another token are rejected.");
     static final Setting<SortedMap<NodeId, HostPort>> PEERS = required(
             "controllerDLegerPeers",
             ValueType.peers(),
@@ -190,6 +196,7 @@ final class Settings {
 
     private static final List<Setting<?>> OF_THE_CONTROLLER = List.of(
             GROUP,
+            TOKEN,
             PEERS,
             SELF,
             INITIAL_STATE,

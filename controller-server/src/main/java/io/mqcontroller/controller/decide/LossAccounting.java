@@ -3,6 +3,7 @@ package io.mqcontroller.controller.decide;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MessageLoss.Estimate;
@@ -63,6 +64,16 @@ public final class LossAccounting {
                 .map(id -> new LogEnd(id, knownEnd(before.replicas().get(id), live.of(id))))
                 .max(Comparator.comparingLong(LogEnd::offset)
                         .thenComparing(end -> !end.replica().equals(winner)));
+    }
+
+    /** A replica whose log a group's first election cannot compare, although it served under earlier controllers. */
+    public static Optional<BrokerId> absentAfterRestore(BrokerGroup group, LivenessView live) {
+        return group.replicas().values().stream()
+                .filter(replica -> replica.registerCheckCode().isEmpty())
+                .map(Replica::id)
+                .filter(id -> live.of(id).fitness() != Fitness.LEARNER
+                        && (!live.isAlive(id) || live.of(id).maxOffset() < 0))
+                .findFirst();
     }
 
     /** The losses with one more estimate. */

@@ -35,10 +35,10 @@ public final class RestoredStore {
     /** Why no store can be made for this controller; empty if it can. */
     public static Optional<String> hindrance(ControllerConfig config, ClusterSnapshot snapshot) {
         Path store = storeOf(config);
-        if (config.cluster().equals(snapshot.header().getControllerCluster())) {
-            return Optional.of("the snapshot and the configuration both name the cluster " + config.cluster()
-                    + "; set another controllerDLegerGroup, so that a surviving controller of the old cluster cannot"
-                    + " join the restored cluster");
+        if (config.raftCluster().equals(snapshot.header().getControllerCluster())) {
+            return Optional.of("the snapshot and the configuration both name the cluster " + config.raftCluster()
+                    + "; set a new controllerClusterToken on all controllers, such as today's date, so that no controller"
+                    + " with an old store can join the restored cluster");
         } else if (config.joins()) {
             return Optional.of(
                     "a controller with controllerInitialClusterState=existing gets its state from the leader;"
@@ -67,7 +67,7 @@ public final class RestoredStore {
             outermostNew = outermostNew.getParent();
         }
         Files.createDirectories(config.store());
-        write(unfinished, new StoreOwner(config.cluster(), config.self()), snapshot);
+        write(unfinished, new StoreOwner(config.raftCluster(), config.self()), snapshot);
         giveToOwnerOf(outermostNew.getParent(), outermostNew);
         Files.move(unfinished, store, StandardCopyOption.ATOMIC_MOVE);
         Folders.sync(config.store());

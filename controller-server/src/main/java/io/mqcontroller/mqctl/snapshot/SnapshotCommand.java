@@ -1,6 +1,8 @@
 package io.mqcontroller.mqctl.snapshot;
 
+import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.controller.replication.SnapshotCodec;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.mqctl.client.CommandGroup;
 import io.mqcontroller.mqctl.client.SessionCommand;
@@ -8,11 +10,13 @@ import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.store.StoreCommand;
+import io.mqcontroller.mqctl.store.StoreImage;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.OperatorRequest;
 import io.mqcontroller.proto.controller.SnapshotReply;
 import io.mqcontroller.proto.controller.SnapshotRequest;
 import io.mqcontroller.proto.snapshot.ClusterSnapshotHeader;
+import io.mqcontroller.raft.core.HardState;
 import io.mqcontroller.wire.Version;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
@@ -46,8 +50,52 @@ public final class SnapshotCommand extends CommandGroup {
         @Parameters(paramLabel = "FILE", description = "The file to create; it must not exist.")
         private Path file;
 
+        @Option(
+                names = "--from-store",
+                paramLabel = "CONFIG",
+                description =
+                        "Read the store of the stopped controller with this configuration file instead. It may lack the newest changes.")
+        private Optional<Path> survivor = Optional.empty();
+
         @Override
         public Integer call() throws CallException {
+            if (survivor.isPresent()) {
+                saveStore(StoreCommand.OfConfiguration.load(survivor.get(), session()));
+            } else {
+                saveLeader();
+            }
+            session().print(report("Snapshot", file, read(file)));
+            return ExitCode.OK.number();
+        }
+
+        private void saveStore(ControllerConfig config) throws CallException {
+            StoreImage image = StoreImage.read(config);
+            HardState hardState = image.recovered().hardState();
+            long index = Math.max(
+                    hardState.commitIndex(),
+                    image.recovered()
+                            .snapshot()
+                            .map(base -> base.last().index())
+                            .orElse(0L));
+            if (index == 0 || hardState.isRecovering()) {
+                throw new CallException(
+                        ExitCode.PRECONDITION,
+                        RestoredStore.storeOf(config)
+                                + " has no complete state; use another controller's store, or a backup");
+            }
+            try (ByteString.Output content = ByteString.newOutput()) {
+                SnapshotCodec.write(image.state(), content);
+                try (SnapshotWriter writer = new SnapshotWriter(
+                        file, header(config.raftCluster(), index, hardState.term(), content.size()))) {
+                    writer.append(content.toByteString());
+                    writer.finish();
+                }
+            } catch (IOException e) {
+                throw cantWrite(e);
+            }
+        }
+
+        private void saveLeader() throws CallException {
             Controllers controllers = session().controllers();
             boolean saved = false;
             for (int attempt = 1; attempt <= ATTEMPTS && !saved; attempt++) {
@@ -59,8 +107,6 @@ public final class SnapshotCommand extends CommandGroup {
                         "cannot take a snapshot: the leader changed repeatedly or is too busy; nothing was written."
                                 + " Check \"mqctl status\" and retry");
             }
-            session().print(report("Snapshot", file, read(file)));
-            return ExitCode.OK.number();
         }
 
         /** @return false if the controllers forgot what was captured before all of it was here */
@@ -69,11 +115,9 @@ public final class SnapshotCommand extends CommandGroup {
             if (part.getCapture() == 0) {
                 return false;
             }
-            try (SnapshotWriter writer = new SnapshotWriter(file, headerOf(part))) {
+            try (SnapshotWriter writer = new SnapshotWriter(
+                    file, header(part.getControllerCluster(), part.getIndex(), part.getTerm(), part.getTotalBytes()))) {
                 return session().onInterrupt().during(() -> abandon(writer), () -> write(controllers, part, writer));
-            } catch (FileAlreadyExistsException e) {
-                throw new CallException(
-                        ExitCode.PRECONDITION, file + " already exists; nothing was written. Choose another file");
             } catch (IOException e) {
                 throw cantWrite(e);
             }
@@ -112,6 +156,10 @@ public final class SnapshotCommand extends CommandGroup {
         }
 
         private CallException cantWrite(IOException e) {
+            if (e instanceof FileAlreadyExistsException) {
+                return new CallException(
+                        ExitCode.PRECONDITION, file + " already exists; nothing was written. Choose another file");
+            }
             String reason = e instanceof NoSuchFileException ? "its directory does not exist" : e.toString();
             return new CallException(ExitCode.FAILED, "cannot write " + file + ": " + reason);
         }
@@ -127,12 +175,12 @@ public final class SnapshotCommand extends CommandGroup {
                     .getSnapshot();
         }
 
-        private static ClusterSnapshotHeader headerOf(SnapshotReply first) {
+        private static ClusterSnapshotHeader header(String cluster, long index, long term, long contentBytes) {
             return ClusterSnapshotHeader.newBuilder()
-                    .setControllerCluster(first.getControllerCluster())
-                    .setIndex(first.getIndex())
-                    .setTerm(first.getTerm())
-                    .setContentBytes(first.getTotalBytes())
+                    .setControllerCluster(cluster)
+                    .setIndex(index)
+                    .setTerm(term)
+                    .setContentBytes(contentBytes)
                     .setTakenAtWallMs(System.currentTimeMillis())
                     .setSoftwareVersion(Version.current())
                     .build();
@@ -163,7 +211,7 @@ public final class SnapshotCommand extends CommandGroup {
                 "Creates the store of an initial member of a new cluster from a snapshot file. Does not contact"
                         + " a controller.",
                 "Run it with the same file for every initial member, before you start any of them. The new"
-                        + " cluster needs a new controllerDLegerGroup. Groups and replicas are restored. Masters and"
+                        + " cluster needs a new controllerClusterToken. Groups and replicas are restored. Masters and"
                         + " SyncStateSets may be outdated, so each group elects a master by the commit logs of its live"
                         + " replicas.",
                 "Epochs and new broker ids start far above those in the file, so that they never decrease."
@@ -191,13 +239,13 @@ public final class SnapshotCommand extends CommandGroup {
                     .print(report("SnapshotRestoration", file, snapshot)
                             .field("restored", !dryRun)
                             .field("controller", config.self().value())
-                            .field("newCluster", config.cluster())
+                            .field("newCluster", config.raftCluster())
                             .field("store", store.toString())
                             .line(
                                     dryRun
                                             ? "possible: " + store + " would be created"
                                             : "made: " + store + " for controller " + config.self() + " of the cluster "
-                                                    + config.cluster()));
+                                                    + config.raftCluster()));
             return ExitCode.OK.number();
         }
 

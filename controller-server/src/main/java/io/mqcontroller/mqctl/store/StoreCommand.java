@@ -80,7 +80,7 @@ public final class StoreCommand extends CommandGroup {
                     entries.isEmpty() ? null : entries.get(entries.size() - 1).index();
             String after = image.state().decidedTerm() + "/" + image.state().sequence();
             Table table = new Table("WHAT", "VALUE")
-                    .row("controller", config.self() + " of " + config.cluster())
+                    .row("controller", config.self() + " of " + config.raftCluster())
                     .row("term", hard.term())
                     .row("voted for", hard.votedFor().map(NodeId::value).orElse("-"))
                     .row("commit index", hard.commitIndex())
@@ -96,7 +96,7 @@ public final class StoreCommand extends CommandGroup {
                     .row("groups", image.state().metadata().groups().size());
             return new Report("Store")
                     .field("controller", config.self().value())
-                    .field("cluster", config.cluster())
+                    .field("cluster", config.raftCluster())
                     .field("term", hard.term())
                     .field("votedFor", hard.votedFor().map(NodeId::value).orElse(null))
                     .field("commitIndex", hard.commitIndex())
@@ -147,10 +147,10 @@ public final class StoreCommand extends CommandGroup {
 
         private boolean compare(Report report, ControllerConfig config, StoreImage image) throws CallException {
             ControllerConfig others = load(other, session());
-            if (!others.cluster().equals(config.cluster())) {
+            if (!others.raftCluster().equals(config.raftCluster())) {
                 throw new CallException(
                         ExitCode.USAGE,
-                        other + " belongs to the cluster " + others.cluster() + ", not to " + config.cluster());
+                        other + " belongs to the cluster " + others.raftCluster() + ", not to " + config.raftCluster());
             }
             StoreImage othersImage = StoreImage.read(others);
             describe(report, "entriesOfOther", others, othersImage);

@@ -97,7 +97,7 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
     }
 
     static <T> T with(ControllerConfig config, Path directory, Use<T> use) throws IOException {
-        try (RocksLogStore log = RocksLogStore.open(directory, new StoreOwner(config.cluster(), config.self()))) {
+        try (RocksLogStore log = RocksLogStore.open(directory, new StoreOwner(config.raftCluster(), config.self()))) {
             return use.apply(log);
         }
     }
@@ -114,7 +114,7 @@ public record StoreImage(RecoveredState recovered, ReplicatedState base) {
     }
 
     /** The replicated state after all that is known to be committed. */
-    ReplicatedState state() {
+    public ReplicatedState state() {
         return stateAfter(recovered.hardState().commitIndex());
     }
 

@@ -207,7 +207,8 @@ final class ControllerDaemon implements AutoCloseable {
         routed.ifPresent(names -> ready.add(RoutesCheck.of(loop, status, names)));
         ProblemReporter problems = new ProblemReporter(loop::view, live::expectsOneReplica, System::currentTimeMillis);
         new GroupProblemMetrics(metrics, loop::view, problems);
-        ControllerMembers members = new ControllerMembers(config.cluster(), SettingsOf.advertised(config), status);
+        ControllerMembers members =
+                new ControllerMembers(config.cluster(), config.raftCluster(), SettingsOf.advertised(config), status);
         LeaderClient leader =
                 new LeaderClient(config.self(), members::leader, members::addresses, version, security.login());
         stops.add(leader::close);

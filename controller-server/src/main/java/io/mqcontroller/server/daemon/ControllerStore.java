@@ -79,6 +79,6 @@ final class ControllerStore {
     /** The owner that is written into a new store; that of a controller that joins has a random number, by which it is added. */
     private static StoreOwner storeOwner(ControllerConfig config) {
         long incarnation = config.joins() ? new SecureRandom().nextLong() | 1 : RecoveredState.BOOTSTRAPPED;
-        return new StoreOwner(config.cluster(), config.self(), incarnation);
+        return new StoreOwner(config.raftCluster(), config.self(), incarnation);
     }
 }

@@ -50,7 +50,7 @@ final class SettingsOf {
         config.members().forEach((id, address) -> peers.put(id, address.unresolved()));
         peers.remove(config.self());
         return new PeerSettings(
-                config.cluster(),
+                config.raftCluster(),
                 config.self(),
                 config.members().get(config.self()).toString(),
                 peers,

@@ -58,7 +58,7 @@ public final class SnapshotRequests {
 
     private ServerFrame.Builder answer(Optional<CapturedPart> part, RaftStatus status) {
         SnapshotReply.Builder reply = SnapshotReply.newBuilder()
-                .setControllerCluster(members.group())
+                .setControllerCluster(members.raftCluster())
                 .setIndex(status.appliedIndex())
                 .setTerm(status.term());
         part.ifPresent(found -> reply.setCapture(found.capture())

@@ -18,10 +18,12 @@ import java.util.function.Supplier;
  * differ from those for peers.
  *
  * @param group {@code controllerDLegerGroup}
+ * @param raftCluster the same with the token of a restore
  * @param told {@code host:port} for brokers, of members without an address in the configuration
  * @param status of this node; read from any thread
  */
-public record ControllerMembers(String group, SortedMap<NodeId, String> told, Supplier<RaftStatus> status) {
+public record ControllerMembers(
+        String group, String raftCluster, SortedMap<NodeId, String> told, Supplier<RaftStatus> status) {
     public ControllerMembers {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -229,6 +230,25 @@ class FirstElectionTest {
         comeBack(two, 12, 2_000);
         h.pass(1_100);
         assertEquals(Optional.of(new BrokerId(2)), h.group("g").master());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anElectionWithoutARestoredReplicaRecordsAPossibleLoss(boolean allReturn) {
+        restoreWithBrokersDown();
+        comeBack(one, 12, 1_000);
+        if (allReturn) {
+            comeBack(two, 12, 900);
+        }
+        h.pass(6_100);
+
+        assertEquals(Optional.of(new BrokerId(1)), h.group("g").master());
+        assertEquals(
+                allReturn ? List.of() : List.of(new BrokerId(2)),
+                h.group("g").losses().stream()
+                        .filter(MessageLoss::isOpen)
+                        .map(MessageLoss::replica)
+                        .toList());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.config.ConfigLoader;
@@ -18,6 +19,7 @@ import io.mqcontroller.raft.core.HardState;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.RecoveredState;
 import io.mqcontroller.raft.core.SnapshotMetadata;
+import io.mqcontroller.raft.log.ForeignStoreException;
 import io.mqcontroller.raft.log.RocksLogStore;
 import io.mqcontroller.raft.log.StoreOwner;
 import java.io.IOException;
@@ -85,6 +87,18 @@ class RestoredStoreTest {
     }
 
     @Test
+    void aTokenKeepsTheNameButSeparatesTheStores() throws Exception {
+        ControllerConfig restored = config("n0", "controllerDLegerGroup=old", "controllerClusterToken=second");
+        assertEquals(Optional.empty(), RestoredStore.hindrance(restored, snapshot("0a")));
+        RestoredStore.make(restored, snapshot("0a"));
+
+        assertEquals("old", restored.cluster());
+        open(restored).close();
+        ControllerConfig before = config("n0", "controllerDLegerGroup=old");
+        assertThrows(ForeignStoreException.class, () -> open(before));
+    }
+
+    @Test
     void logsThatGoOnBehindDifferentFilesDoNotFitTogether() throws Exception {
         RestoredStore.make(config("n0", "controllerDLegerGroup=new"), snapshot("0a"));
         RestoredStore.make(config("n1", "controllerDLegerGroup=new"), snapshot("0b"));
@@ -98,7 +112,7 @@ class RestoredStoreTest {
     }
 
     private static RocksLogStore open(ControllerConfig config) throws IOException {
-        return RocksLogStore.open(RestoredStore.storeOf(config), new StoreOwner(config.cluster(), config.self()));
+        return RocksLogStore.open(RestoredStore.storeOf(config), new StoreOwner(config.raftCluster(), config.self()));
     }
 
     @Test
@@ -135,7 +149,7 @@ class RestoredStoreTest {
     void theSameClusterAndOneThatJoinsAreRefused() throws Exception {
         assertTrue(RestoredStore.hindrance(config("n0", "controllerDLegerGroup=old"), snapshot("0a"))
                 .orElseThrow()
-                .contains("another controllerDLegerGroup"));
+                .contains("a new controllerClusterToken"));
         assertTrue(RestoredStore.hindrance(
                         config("n0", "controllerDLegerGroup=new", "controllerInitialClusterState=existing"),
                         snapshot("0a"))

@@ -65,7 +65,7 @@ final class AgentChannel {
         addresses.put(new NodeId("n1"), "10.0.0.2:9877");
         new AgentProtocol(
                         service,
-                        new ControllerMembers("controllers", addresses, AgentChannel::leading),
+                        new ControllerMembers("controllers", "controllers", addresses, AgentChannel::leading),
                         membership,
                         inspector,
                         new OperatorActions(SELF, AgentChannel::leading, history),

@@ -71,7 +71,7 @@ final class TestConnection {
 
     static ControllerMembers members(RaftStatus status) {
         return new ControllerMembers(
-                "group1", new TreeMap<>(Map.of(N0, "127.0.0.1:9878", N1, "127.0.0.1:9879")), () -> status);
+                "group1", "group1", new TreeMap<>(Map.of(N0, "127.0.0.1:9878", N1, "127.0.0.1:9879")), () -> status);
     }
 
     static RaftStatus status(RoleName role, boolean ready, NodeId leader) {

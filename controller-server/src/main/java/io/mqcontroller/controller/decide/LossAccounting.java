@@ -67,9 +67,13 @@ public final class LossAccounting {
     }
 
     /** A replica whose log a group's first election cannot compare, although it served under earlier controllers. */
-    public static Optional<BrokerId> absentAfterRestore(BrokerGroup group, LivenessView live) {
+    public static Optional<BrokerId> absentAfterRestore(BrokerGroup group, LivenessView live, BrokerId winner) {
+        if (group.everElected()) {
+            return Optional.empty();
+        }
         return group.replicas().values().stream()
-                .filter(replica -> replica.registerCheckCode().isEmpty())
+                .filter(replica ->
+                        replica.registerCheckCode().isEmpty() && !replica.id().equals(winner))
                 .map(Replica::id)
                 .filter(id -> live.of(id).fitness() != Fitness.LEARNER
                         && (!live.isAlive(id) || live.of(id).maxOffset() < 0))

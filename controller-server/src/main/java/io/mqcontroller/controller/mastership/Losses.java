@@ -55,15 +55,16 @@ public final class Losses implements LeaderTask {
     /** Notes an election. Returns the record of its loss if it is unclean, or a restored replica was absent. */
     Optional<MetadataRecord> onElection(BrokerGroup before, LivenessView live, MetadataRecord.MasterChanged change) {
         pending.remove(before.key());
-        if (change.master().isEmpty() || !marks.mayRecord()) {
+        Optional<BrokerId> absent =
+                change.master().flatMap(winner -> LossAccounting.absentAfterRestore(before, live, winner));
+        if (change.master().isEmpty() || (!before.everElected() && absent.isEmpty()) || !marks.mayRecord()) {
             return Optional.empty();
         }
         BrokerId winner = change.master().get();
         long offset = Math.max(0, live.of(winner).maxOffset());
-        if (!before.everElected()) {
-            return LossAccounting.absentAfterRestore(before, live)
-                    .map(absent ->
-                            estimate(before, new Pending(change.masterEpoch(), new LogEnd(absent, 0)), offset, true));
+        if (absent.isPresent()) {
+            return Optional.of(
+                    estimate(before, new Pending(change.masterEpoch(), new LogEnd(absent.get(), 0)), offset, true));
         }
         Optional<LogEnd> required = LossAccounting.requiredEnd(before, live, winner, change.unclean());
         if (change.unclean()) {

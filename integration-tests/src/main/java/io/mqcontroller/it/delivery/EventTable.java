@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats reports as a Markdown table. Events with the same name share a row, with the median of each time and the sum of each count. */
+/**
+ * Formats reports as a Markdown table. Events with the same name share a row, with the median and the maximum of each time, and the sum
+ * of each count.
+ */
 public final class EventTable {
     private EventTable() {}
 
@@ -26,9 +29,9 @@ public final class EventTable {
     private static String row(String name, List<EventReport> runs) {
         List<String> cells = new ArrayList<>(List.of(name, Integer.toString(runs.size())));
         cells.add(Integer.toString(runs.stream().mapToInt(EventReport::sends).sum()));
-        cells.add(median(runs.stream().map(EventReport::pauseMs)));
+        cells.add(times(runs.stream().map(EventReport::pauseMs)));
         for (Delay delay : Delay.values()) {
-            cells.add(median(runs.stream()
+            cells.add(times(runs.stream()
                     .flatMap(run -> Stream.ofNullable(run.delaysMs().get(delay)))));
         }
         for (Check check : Check.values()) {
@@ -38,13 +41,16 @@ public final class EventTable {
         return line(cells);
     }
 
-    private static String median(Stream<Long> timesMs) {
+    private static String times(Stream<Long> timesMs) {
         List<Long> sorted = timesMs.sorted().toList();
         if (sorted.isEmpty()) {
             return "-";
         }
         double medianMs = (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2.0;
-        return String.format(Locale.ROOT, "%.2f s", medianMs / 1_000);
+        String median = String.format(Locale.ROOT, "%.2f s", medianMs / 1_000);
+        return sorted.size() == 1
+                ? median
+                : String.format(Locale.ROOT, "%s (%.2f)", median, sorted.get(sorted.size() - 1) / 1_000.0);
     }
 
     private static String line(List<String> cells) {

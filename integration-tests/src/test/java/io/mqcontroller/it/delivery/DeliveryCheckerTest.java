@@ -139,7 +139,7 @@ class DeliveryCheckerTest {
         List<EventWindow> runs = List.of(
                 FIRST, new EventWindow("first", 1_000, 1_000, 2_010), new EventWindow("first", 2_010, 2_010, 9_000));
         assertEquals(
-                List.of("| first | 3 | 12 | 0.90 s |" + " 0.01 s |".repeat(7) + " 1 | 1 | 0 | 0 | 0 | 0 |"),
+                List.of("| first | 3 | 12 | 0.90 s (6.99) |" + " 0.01 s |".repeat(7) + " 1 | 1 | 0 | 0 | 0 | 0 |"),
                 EventTable.of(checker().reports(runs)).lines().skip(2).toList());
     }
 

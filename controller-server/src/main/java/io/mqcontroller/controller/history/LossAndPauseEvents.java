@@ -111,7 +111,7 @@ final class LossAndPauseEvents {
                             "event={} group={} what=\"{}\"",
                             kind.name().toLowerCase(Locale.ROOT),
                             group.map(GroupKey::toString).orElse("all"),
-                            operation.what());
+                            operation.what().replace('"', '\''));
         }
         Optional<HistoryEvent.Decided> decided = effect.own()
                 ? Optional.of(new HistoryEvent.Decided(List.of(), OptionalLong.empty()))

@@ -113,13 +113,18 @@ public final class OperatorActions {
                         tell(Optional.of(group), "dismiss loss " + loss.id() + " of replica " + loss.replica(), by)));
     }
 
-    /** Notes a request for truncated messages. Every page goes to the audit log, and only the first also to the history. */
+    /** Notes a change that an agent makes. Every page goes to the audit log, and only the first also to the history. */
     public void relayed(GroupKey group, String what, boolean firstPage, String by) {
         if (firstPage) {
             tell(Optional.of(group), what, by);
         } else {
-            audit(Kind.OPERATOR_ASKED, by, Optional.of(group), what + ", continued");
+            inspected(group, what, false, by);
         }
+    }
+
+    /** Audits a request that changes nothing. In the history it would displace the events that it is about. */
+    public void inspected(GroupKey group, String what, boolean firstPage, String by) {
+        audit(Kind.OPERATOR_ASKED, by, Optional.of(group), firstPage ? what : what + ", continued");
     }
 
     /** Notes an operation that concerns no group. */

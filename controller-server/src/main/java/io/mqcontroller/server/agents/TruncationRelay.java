@@ -53,8 +53,12 @@ final class TruncationRelay {
                 return CompletableFuture.completedFuture(Replies.of(reply, (frame, connection) -> {}));
             }
             if (request.getAction() != TruncationAction.TRUNCATION_ACTION_LIST) {
-                actions.relayed(
-                        group, what, request.getPosition() == 0 && request.getBodyOffset() == 0, requests.remote());
+                boolean firstPage = request.getPosition() == 0 && request.getBodyOffset() == 0;
+                if (AgentRequests.onlyReads(request)) {
+                    actions.inspected(group, what, firstPage, requests.remote());
+                } else {
+                    actions.relayed(group, what, firstPage, requests.remote());
+                }
             }
             return relay(located.value(), request, "replica " + asked.getBrokerId() + " of " + group);
         });

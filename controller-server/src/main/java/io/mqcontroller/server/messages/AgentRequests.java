@@ -60,7 +60,7 @@ import java.util.regex.Pattern;
  */
 public final class AgentRequests {
     private static final long MAX_SWITCH_OVER_LIMIT_MS = 60_000;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\"]");
+    private static final Pattern UNPRINTABLE = Pattern.compile("\\p{Cc}");
 
     private final ConnectionId connection;
     private final boolean tool;
@@ -273,7 +273,7 @@ public final class AgentRequests {
                 request.hasGroup() ? Optional.of(group(request.getGroup())) : Optional.empty(),
                 request.getDurationMs(),
                 cut(remote),
-                cut(request.getReason()));
+                printable(request.getReason()));
     }
 
     public DismissLosses dismissLosses(DismissLossRequest request) throws BadRequestException {
@@ -285,6 +285,15 @@ public final class AgentRequests {
 
     public ReplicaRef replica(ReplicaTruncationRequest request) throws BadRequestException {
         return new ReplicaRef(groupRef(request.getGroup()), id("broker_id", request.getBrokerId()));
+    }
+
+    /** Whether the request leaves the truncated messages as they are. Only a resend has a dry run. */
+    public static boolean onlyReads(TruncationRequest request) {
+        return switch (request.getAction()) {
+            case TRUNCATION_ACTION_LIST, TRUNCATION_ACTION_SHOW, TRUNCATION_ACTION_EXPORT -> true;
+            case TRUNCATION_ACTION_RESEND -> request.getDryRun();
+            case TRUNCATION_ACTION_DISMISS, TRUNCATION_ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
     }
 
     /** Describes a request for truncated messages for the audit log. */
@@ -401,7 +410,12 @@ public final class AgentRequests {
 
     /** Shortens a text for the log and for people, and removes control characters. */
     static String cut(String reason) {
-        String part = reason.length() > Limits.MAX_TEXT_LENGTH ? reason.substring(0, Limits.MAX_TEXT_LENGTH) : reason;
+        return printable(reason).replace('"', ' ');
+    }
+
+    /** Keeps double quotes, so a log line must replace them. */
+    private static String printable(String text) {
+        String part = text.length() > Limits.MAX_TEXT_LENGTH ? text.substring(0, Limits.MAX_TEXT_LENGTH) : text;
         return UNPRINTABLE.matcher(part).replaceAll(" ");
     }
 }

@@ -223,4 +223,23 @@ class HistoryTest {
         few.add(5, then, 1);
         assertEquals(Optional.empty(), few.upTo(4));
     }
+
+    @Test
+    void quotesInTheReasonOfAPauseDoNotEndTheLoggedValue() {
+        Logger ofHistory = (Logger) LoggerFactory.getLogger("io.mqcontroller.controller.history");
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        ofHistory.addAppender(logged);
+        ofHistory.setLevel(Level.INFO);
+        try {
+            h.ask(
+                            RequestHandler::pauseElections,
+                            new ControllerService.PauseElections(Optional.empty(), 60_000, "ann", "rack \"B\""))
+                    .value();
+        } finally {
+            ofHistory.setLevel(null);
+            ofHistory.detachAppender(logged);
+        }
+        assertTrue(logged.list.get(0).getFormattedMessage().endsWith(": rack 'B'\""), logged.list::toString);
+    }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.server.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.EventHistory;
@@ -16,12 +17,14 @@ import io.mqcontroller.proto.controller.MembershipRequest;
 import io.mqcontroller.proto.controller.NodeDrainRequest;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.PromoteLearner;
 import io.mqcontroller.proto.controller.RemoveMember;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TransferLeadership;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.node.MembershipResult;
+import io.mqcontroller.server.messages.AgentRequests;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -142,5 +145,17 @@ class OperatorEventsTest {
         AgentChannel agent = AgentChannel.greeted();
         agent.call(ELECT.build());
         assertEquals(List.of("OPERATOR_ASKED elect 2"), told(agent));
+    }
+
+    @Test
+    void theReasonOfAPauseKeepsItsQuotesButNoControlCharacters() throws Exception {
+        PauseElectionsRequest pause = PauseElectionsRequest.newBuilder()
+                .setReason("rack \"B\"\nagain")
+                .build();
+        assertEquals(
+                "rack \"B\" again",
+                new AgentRequests(new ConnectionId(1), true, "", 1)
+                        .pauseElections(pause)
+                        .reason());
     }
 }

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.config.UserRole;
@@ -29,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class TruncationRelayTest {
     private static final Caller ANONYMOUS = Caller.unknown(false, "127.0.0.1:5");
@@ -57,10 +62,12 @@ class TruncationRelayTest {
     }
 
     private CompletableFuture<ServerFrame.Builder> export(Caller caller, long position) throws Exception {
-        return relay.serve(
-                        request(TruncationAction.TRUNCATION_ACTION_EXPORT, position),
-                        new AgentRequests(new ConnectionId(9), true, caller.toString(), 1),
-                        caller)
+        return serve(request(TruncationAction.TRUNCATION_ACTION_EXPORT, position), caller);
+    }
+
+    private CompletableFuture<ServerFrame.Builder> serve(ReplicaTruncationRequest request, Caller caller)
+            throws Exception {
+        return relay.serve(request, new AgentRequests(new ConnectionId(9), true, caller.toString(), 1), caller)
                 .toCompletableFuture();
     }
 
@@ -76,7 +83,7 @@ class TruncationRelayTest {
     }
 
     @Test
-    void aLargeResponseReachesTheOperatorAndTheFirstPageTheHistory() throws Exception {
+    void aLargeResponseReachesTheOperator() throws Exception {
         var first = export(ANONYMOUS, 0);
         var second = export(ANONYMOUS, 7);
         agent.receive();
@@ -87,8 +94,31 @@ class TruncationRelayTest {
                 response.getTruncation().getResponse(),
                 second.join().getOperator().getTruncation());
         assertNull(agent.receive());
+    }
+
+    @Test
+    void everyPageIsAuditedButOnlyChangesAreEvents() throws Exception {
+        Logger audit = (Logger) LoggerFactory.getLogger("audit");
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        Level before = audit.getLevel();
+        audit.setLevel(Level.INFO);
+        audit.addAppender(logged);
+        try {
+            ReplicaTruncationRequest.Builder dryRun = request(TruncationAction.TRUNCATION_ACTION_RESEND, 0).toBuilder();
+            dryRun.getRequestBuilder().setDryRun(true);
+            serve(dryRun.build(), ANONYMOUS);
+            export(ANONYMOUS, 0);
+            serve(request(TruncationAction.TRUNCATION_ACTION_SHOW, 0), ANONYMOUS);
+            serve(request(TruncationAction.TRUNCATION_ACTION_RESEND, 0), ANONYMOUS);
+            serve(request(TruncationAction.TRUNCATION_ACTION_RESEND, 7), ANONYMOUS);
+        } finally {
+            audit.detachAppender(logged);
+            audit.setLevel(before);
+        }
+        assertEquals(5, logged.list.size(), logged.list::toString);
         assertEquals(
-                List.of("export truncated messages of replica 1: t"),
+                List.of("resend truncated messages of replica 1: t"),
                 agent.history.all().stream()
                         .map(seen -> seen.event().operation().orElseThrow().what())
                         .toList());

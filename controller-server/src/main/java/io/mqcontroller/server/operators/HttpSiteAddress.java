@@ -20,6 +20,7 @@ public final class HttpSiteAddress {
         }
         boolean everywhere = listens.isEmpty() || listens.equals("0.0.0.0") || listens.equals("::");
         String reached = everywhere ? host : listens;
-        return "http://" + (reached.indexOf(':') >= 0 ? "[" + reached + "]" : reached) + ":" + port;
+        String scheme = "enforcing".equalsIgnoreCase(values.get("httpTlsMode")) ? "https://" : "http://";
+        return scheme + (reached.indexOf(':') >= 0 ? "[" + reached + "]" : reached) + ":" + port;
     }
 }

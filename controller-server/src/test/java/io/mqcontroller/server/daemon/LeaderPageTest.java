@@ -21,6 +21,12 @@ class LeaderPageTest {
         assertEquals("", LeaderPage.urlOf("10.0.0.1", Map.of()));
     }
 
+    @Test
+    void linksUseHttpsWhereItIsEnforced() {
+        assertEquals("https://10.0.0.1:9880/", url("httpTlsMode", "enforcing"));
+        assertEquals("http://10.0.0.1:9880/", url("httpTlsMode", "permissive"));
+    }
+
     private static String url(String key, String value) {
         Map<String, String> values =
                 new TreeMap<>(Map.of("httpListenPort", "9880", "httpListenHost", "0.0.0.0", "enableConsole", "true"));

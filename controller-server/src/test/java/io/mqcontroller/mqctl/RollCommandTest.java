@@ -7,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedReplica;
+import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.proto.controller.EventsReply;
 import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ServerFrame;
+import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.wire.client.FakeController;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rolls one group on three hosts. A host counts as restarted once a directory has its name, so a second mkdir would fail. */
 class RollCommandTest {
+    private static final long NOW_MS = 1_000_000;
+
     @TempDir
     Path folder;
 
     private final GroupDetails.Builder group = GroupFixtures.healthy(3);
     private final List<String> undrained = new CopyOnWriteArrayList<>();
+    private final EventsReply.Builder events = EventsReply.newBuilder();
+    private volatile boolean historyFails;
     private volatile boolean masterIsStuck;
     private volatile boolean restartedSlavesLag;
     private final CtlHarness ctl = new CtlHarness(this::answer);
@@ -42,8 +51,16 @@ class RollCommandTest {
                 replica.setRegisteredMs(1).setConnectedToMaster(!restartedSlavesLag);
             }
         }
-        if (!request.hasDrain()) {
-            return GroupFixtures.answer(request, group);
+        if (request.getOperator().hasEvents()) {
+            return historyFails
+                    ? FakeController.status(StatusCode.UNSUPPORTED, "")
+                    : GroupFixtures.ok().setOperator(OperatorReply.newBuilder().setEvents(events));
+        } else if (!request.hasDrain()) {
+            ServerFrame.Builder reply = GroupFixtures.answer(request, group);
+            if (request.getOperator().hasNodeStatus()) {
+                reply.getOperatorBuilder().getNodeStatusBuilder().setWallMs(NOW_MS);
+            }
+            return reply;
         }
         int id = (int) request.getDrain().getBrokerId();
         group.getReplicasBuilder(id - 1).setDrained(request.getDrain().getDrained());
@@ -79,6 +96,28 @@ class RollCommandTest {
         roll(0, mkdir(), "--yes", "[3/3] h1: done", "balanced");
         assertEquals(List.of("h2", "h3", "h1"), undrained);
         roll(4, mkdir(), "--yes --resume", "no unfinished roll");
+    }
+
+    @Test
+    void waitsForClientsOnlyWhereAMasterIsOrJustWas() {
+        events.addEventsBuilder()
+                .setIndex(1)
+                .setKind(EventKind.MASTER_CHANGED)
+                .setMasterBefore(2)
+                .setAtWallMs(NOW_MS - 60_000);
+        events.addEventsBuilder()
+                .setIndex(2)
+                .setKind(EventKind.MASTER_CHANGED)
+                .setMasterBefore(3)
+                .setAtWallMs(NOW_MS);
+        roll(0, mkdir(), "--yes", "h3: waiting 1 ms for clients", "h1: waiting 1 ms for clients");
+        assertFalse(ctl.errors().contains("h2: waiting 1 ms"), ctl.errors());
+    }
+
+    @Test
+    void waitsForClientsIfTheHistoryIsUnknown() {
+        historyFails = true;
+        roll(0, mkdir(), "--yes --machine h2", "h2: waiting 1 ms for clients");
     }
 
     @Test

@@ -17,6 +17,9 @@ import java.util.function.Function;
 
 /** Merges the histories of all controllers: each has seen the same events, with details that others lack. */
 public final class Events {
+    /** Controllers return no more events at once. */
+    public static final int MAX_LIMIT = 500;
+
     private static final Comparator<Event> ORDER = Comparator.comparingLong(Event::getIndex)
             .thenComparingInt(Event::getOrdinal)
             .thenComparingLong(Event::getTerm);

@@ -1,18 +1,22 @@
 package io.mqcontroller.mqctl.roll;
 
+import io.mqcontroller.mqctl.group.Events;
 import io.mqcontroller.mqctl.group.GroupCheck;
 import io.mqcontroller.mqctl.group.GroupReports;
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.node.ClusterStatus;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainRequest;
 import io.mqcontroller.proto.controller.DrainedReplica;
+import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -43,6 +47,8 @@ final class BrokerTarget implements RollTarget {
     private final List<Replica> planned;
     /** The groups of all targets: a broker that fails after its own step must stop the roll too. */
     private final Set<GroupName> watched;
+
+    private boolean drainedAMaster;
 
     private BrokerTarget(Controllers controllers, String name, List<Replica> planned, Set<GroupName> watched) {
         this.controllers = controllers;
@@ -184,6 +190,7 @@ final class BrokerTarget implements RollTarget {
         for (Replica replica : ownAmong(groups())
                 .sorted(Comparator.comparing(Replica::isMaster))
                 .toList()) {
+            drainedAMaster |= replica.isMaster();
             for (DrainedReplica drained : setDrained(replica, true).getReplicasList()) {
                 if (drained.getMaster() && remaining(replica.group()) > 0) {
                     held = Optional.of(replica.name() + " is still master"
@@ -192,6 +199,33 @@ final class BrokerTarget implements RollTarget {
             }
         }
         return held;
+    }
+
+    @Override
+    public boolean mayBeInRoutes(Duration refresh) {
+        try {
+            return drainedAMaster || wasMasterWithin(refresh);
+        } catch (CallException unknown) {
+            return true;
+        }
+    }
+
+    /** A role may have moved just before this step: by a failover, an operator, or an interrupted roll. */
+    private boolean wasMasterWithin(Duration time) throws CallException {
+        // Without a leader's clock, every event counts as recent.
+        long sinceWallMs = ClusterStatus.ask(controllers)
+                .leader()
+                .map(leader -> leader.getWallMs() - time.toMillis())
+                .orElse(0L);
+        for (Replica replica : planned) {
+            if (Events.ask(controllers, Events.of(Groups.name(replica.group().getGroup()), Events.MAX_LIMIT)).stream()
+                    .filter(event -> event.getKind() == EventKind.MASTER_CHANGED
+                            && event.getMasterBefore() == replica.details().getBrokerId())
+                    .anyMatch(event -> event.getAtWallMs() == 0 || event.getAtWallMs() >= sinceWallMs)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,11 @@ final class ControllerTarget implements RollTarget {
         // A failed command may have left the controller stopped, and a resumed roll must get past that.
         boolean leads = status().isPresent() && NodeDrainCommand.ask(controllers, name(), true);
         return leads && voters > 1 ? Optional.of(name() + " is still the leader") : Optional.empty();
+    }
+
+    @Override
+    public boolean mayBeInRoutes(Duration refresh) {
+        return false;
     }
 
     @Override

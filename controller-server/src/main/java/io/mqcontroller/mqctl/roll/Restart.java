@@ -44,7 +44,7 @@ record Restart(Session session, RollProgress progress, RollTarget target, String
         // A role can return while clients move: a drained replica is elected if its successor fails.
         do {
             await(target::drain);
-            if (!settle.isZero()) {
+            if (target.mayBeInRoutes(settle)) {
                 say("waiting " + Units.duration(settle.toMillis()) + " for clients to refresh their routes");
                 if (!session.pause(settle.toMillis())) {
                     throw new CallException(ExitCode.FAILED, "interrupted");

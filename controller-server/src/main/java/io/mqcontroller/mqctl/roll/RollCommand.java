@@ -62,7 +62,7 @@ public final class RollCommand extends SessionCommand {
             names = "--settle",
             paramLabel = "TIME",
             converter = Session.TimeConverter.class,
-            description = "The time between the drain of brokers and the command. It must exceed the clients'"
+            description = "The time between the drain of a master and the command. It must exceed the clients'"
                     + " pollNameServerInterval. Default: 35s.")
     private Duration settle = Duration.ofSeconds(35);
 
@@ -269,8 +269,7 @@ public final class RollCommand extends SessionCommand {
                         + "to continue, repeat the command with --resume";
         try {
             session().onInterrupt().during(advice, () -> {
-                new Restart(session(), progress, step.target(), prefix, atMost)
-                        .run(step.command(), ofControllers ? Duration.ZERO : settle);
+                new Restart(session(), progress, step.target(), prefix, atMost).run(step.command(), settle);
                 return true;
             });
         } catch (CallException e) {

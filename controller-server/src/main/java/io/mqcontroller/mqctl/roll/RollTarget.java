@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.roll;
 
 import io.mqcontroller.wire.client.CallException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ interface RollTarget {
 
     /** Drains the target, and returns which role it still holds. */
     Optional<String> drain() throws CallException;
+
+    /** Whether clients that refresh their routes at this interval may still send to the drained target. */
+    boolean mayBeInRoutes(Duration refresh);
 
     /** Returns which process is not proven to have started within the given time. */
     Optional<String> checkRestarted(long withinMs) throws CallException;

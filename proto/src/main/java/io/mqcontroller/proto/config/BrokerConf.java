@@ -192,6 +192,7 @@ public record BrokerConf(Properties properties, List<String> notices) {
                 properties.setProperty(spelling, ConfigFile.withHome(value, home));
             }
         });
+        properties.replace("brokerClusterName", "", "DefaultCluster");
         return properties;
     }
 

@@ -55,6 +55,15 @@ class BrokerConfTest {
     }
 
     @Test
+    void anEmptyClusterNameIsTheDefaultUnlessTheStoreWasUsedWithIt() throws IOException {
+        String text = "brokerClusterName =\nbrokerName=a\nstorePathRootDir=" + folder + "\n";
+        assertEquals("DefaultCluster", read(text).properties().getProperty("brokerClusterName"));
+
+        Files.writeString(folder.resolve("brokerIdentity"), "#a#1");
+        assertEquals("", read(text).properties().getProperty("brokerClusterName"));
+    }
+
+    @Test
     void blanksAtTheEndOfAValueDoNotCount() throws IOException {
         assertEquals("true", read("asyncLearner = true \t\r\n").properties().getProperty("asyncLearner"));
     }

@@ -5,22 +5,38 @@ import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A configuration file from which others are made by setting some keys. Keys match in any letter case, as the programs read them. */
 final class ConfigTemplate {
+    private static final Pattern KEY_AND_COMMENT = Pattern.compile("([\\w.]+).*?(?:\\s(#.*))?");
+
+    private final List<String> lines;
     private final SortedMap<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /** @param reserved keys that the file must not have, beside those of TLS: its values would be lost without notice */
     ConfigTemplate(Path file, Collection<String> reserved) throws CallException {
         try {
-            values.putAll(ConfigFile.read(file).values());
+            byte[] bytes = ConfigFile.bytesOf(file);
+            values.putAll(ConfigFile.parse(bytes).values());
+            // The lines give only the order and the comments, so those in another encoding can be dropped.
+            lines = new String(bytes, StandardCharsets.UTF_8)
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> line.indexOf(0) < 0 && line.indexOf('\uFFFD') < 0)
+                    .toList();
         } catch (IOException | IllegalArgumentException e) {
             throw new CallException(ExitCode.USAGE, "cannot read " + file + ": " + e);
         }
@@ -34,17 +50,32 @@ final class ConfigTemplate {
         }
     }
 
+    Map<String, String> values() {
+        return Collections.unmodifiableMap(values);
+    }
+
     Optional<String> find(String key) {
         return Optional.ofNullable(values.get(key)).filter(value -> !value.isEmpty());
     }
 
-    /** The text of the file with these values in place of its own. */
+    /** The text of the file with these values in place of its own. A trailing comment moves up, because RocketMQ would misread it. */
     String with(Map<String, String> changes) {
         SortedMap<String, String> changed = new TreeMap<>(values);
         changed.keySet().removeIf(key -> changes.keySet().stream().anyMatch(key::equalsIgnoreCase));
         changed.putAll(changes);
-        StringBuilder text = new StringBuilder("# Written by mqctl security init.");
-        changed.forEach((key, value) -> text.append('\n').append(BrokerConf.line(key, value)));
-        return text.append('\n').toString();
+        List<String> text = new ArrayList<>();
+        for (String line : lines) {
+            Matcher setting = KEY_AND_COMMENT.matcher(line);
+            if (line.isEmpty() || line.startsWith("#") || line.startsWith("!")) {
+                text.add(line);
+            } else if (setting.matches() && changed.containsKey(setting.group(1))) {
+                String key = changed.tailMap(setting.group(1)).firstKey();
+                Optional.ofNullable(setting.group(2)).ifPresent(text::add);
+                text.add(BrokerConf.line(key, changed.remove(key)));
+            }
+        }
+        text.add("\n# Added by mqctl security.");
+        changed.forEach((key, value) -> text.add(BrokerConf.line(key, value)));
+        return String.join("\n", text) + "\n";
     }
 }

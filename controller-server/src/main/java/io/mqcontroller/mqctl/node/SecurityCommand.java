@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.config.SecurityAddGroupCommand;
 import io.mqcontroller.mqctl.config.SecurityInitCommand;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code mqctl security}: who asks without a right to it, and whether that is refused. */
 @Command(
         name = "security",
-        subcommands = SecurityInitCommand.class,
+        subcommands = {SecurityInitCommand.class, SecurityAddGroupCommand.class},
         description = {
             "Shows the clients that sent unauthorized requests in the last ten minutes, and whether such"
                     + " requests are rejected.",

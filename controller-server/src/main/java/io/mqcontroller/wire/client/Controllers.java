@@ -28,7 +28,8 @@ public final class Controllers {
     /** What a user is told whom the controllers reject. */
     public static final String REJECTED =
             "the cluster requires TLS or credentials that this command lacks: give --ca, and --cert"
-                    + " with --key or --user; on a controller's machine, -c controller.conf";
+                    + " with --key or --user; on a controller's machine, -c controller.conf; if --endpoints or"
+                    + " MQCTL_ENDPOINTS is set, a context's credentials need --context";
 
     /** Short, so that the next controller is asked soon if one is gone. */
     private static final long MAX_CONNECT_MS = 2_000;

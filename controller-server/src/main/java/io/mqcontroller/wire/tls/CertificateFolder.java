@@ -5,6 +5,8 @@ import io.mqcontroller.proto.config.CertificateNames;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.proto.config.RoleUri;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the certificates of a cluster: the CA, and for each holder a complete directory that is copied to its machine. */
@@ -84,7 +87,12 @@ public final class CertificateFolder {
 
     /** Adds the brokers of one group, and returns the name of their directory. */
     public String addGroup(GroupLimit group) throws IOException {
-        String name = group.toString().replaceAll("[^A-Za-z0-9._-]", "-");
+        // The path must be ASCII, because a service may run in a locale that has no other file names.
+        String name = group.toString()
+                .codePoints()
+                .mapToObj(letter -> letter < 0x80 ? Character.toString(letter) : "u%04x".formatted(letter))
+                .collect(Collectors.joining())
+                .replaceAll("[^A-Za-z0-9._-]", "-");
         return add(new Holder(new RoleUri(cluster, RoleUri.BROKER, name, Optional.of(group)), Optional.empty()));
     }
 
@@ -96,8 +104,10 @@ public final class CertificateFolder {
                 List<String> names = Files.isRegularFile(file)
                         ? CertificateNames.of(Certificates.read(file).get(0))
                         : List.of();
-                for (RoleUri role : RoleUri.among(names)) {
-                    boolean inPlace = place.endsWith(directoryOf(role));
+                String directory = place.getFileName().toString();
+                for (RoleUri stated : RoleUri.among(names)) {
+                    RoleUri role = directory.equals(directoryOf(stated)) ? stated : withDecodedName(stated);
+                    boolean inPlace = directory.equals(directoryOf(role));
                     if (inPlace
                             && role.cluster().equals(cluster)
                             && !role.role().equals(RoleUri.CONTROLLER)) {
@@ -106,6 +116,12 @@ public final class CertificateFolder {
                 }
             }
         }
+    }
+
+    /** A certificate holds non-ASCII letters percent-encoded, whereas its directory has them as they were given. */
+    private static RoleUri withDecodedName(RoleUri role) {
+        String name = URLDecoder.decode(role.name().replace("+", "%2B"), StandardCharsets.UTF_8);
+        return new RoleUri(role.cluster(), role.role(), name, role.group());
     }
 
     public boolean hasRole(String role) {

@@ -175,7 +175,7 @@ class SecuredClusterTest {
         assertRun(0, "", "--context b group list");
         assertRun(0, "", "--context b --endpoints ENDPOINT group list");
         assertRun(4, "is a broker", "group list --cert GROUP/cert.pem --key GROUP/key.pem");
-        assertRun(3, REQUIRES, "group list --endpoints ENDPOINT");
+        assertRun(3, "MQCTL_ENDPOINTS", "group list --endpoints ENDPOINT");
         assertRun(0, "secret-file", "context list -o json");
         String secret = Files.readString(files.resolve("operator-admin/secret")).strip();
         assertFalse(Files.readString(home.resolve(".config/mqctl/contexts")).contains(secret));

@@ -1,0 +1,141 @@
+package io.mqcontroller.mqctl.config;
+
+import static io.mqcontroller.wire.tls.CertificateFolder.SETTINGS;
+
+import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.GroupLimit;
+import io.mqcontroller.wire.client.CallException;
+import io.mqcontroller.wire.client.ExitCode;
+import io.mqcontroller.wire.tls.CertificateFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes the directories of secured broker groups, for a new cluster or a running one. */
+@NullMarked
+abstract class SecurityFilesCommand extends SessionCommand {
+    private static final String AUTH = "org.apache.rocketmq.auth.";
+    static final String VERIFY_SERVERS = "tls.client.authServer=true";
+    static final String BROKERS_ADMIN = "admin";
+
+    @Mixin
+    CertificateOptions options = new CertificateOptions();
+
+    @Option(
+            names = "--broker",
+            paramLabel = "FILE",
+            required = true,
+            description = "The broker.conf of a group; give one for each group.")
+    private List<Path> brokerFiles = List.of();
+
+    private final String kind;
+
+    /** @param kind of the report */
+    SecurityFilesCommand(String kind) {
+        this.kind = kind;
+    }
+
+    @Override
+    public Integer call() throws CallException {
+        ControllerConfig cluster = options.load(session());
+        CertificateFolder folder = options.folderOf(cluster);
+        if (!folder.installed("", "").toString().matches("[^\\s\"'\\\\$]+")) {
+            throw new CallException(
+                    ExitCode.USAGE,
+                    folder.installed("", "")
+                            + " would be part of a Java option; choose an --install-dir without whitespace,"
+                            + " quotes, backslashes and dollar signs");
+        }
+        try {
+            List<Path> written = write(cluster, folder);
+            Report report = new Report(kind).field("folders", List.copyOf(written));
+            written.forEach(path -> report.line(path.toString()));
+            report.line("Copy each directory to " + folder.installed("", "")
+                    + " on its machine, as docs/install.md describes. Keep ca/ offline: renewals need it.");
+            session().print(report);
+            return ExitCode.OK.number();
+        } catch (IOException e) {
+            throw new CallException(ExitCode.FAILED, e.getMessage());
+        }
+    }
+
+    /** Checks all input before it writes the first file, and returns the directories. */
+    abstract List<Path> write(ControllerConfig cluster, CertificateFolder folder) throws IOException, CallException;
+
+    /** Returns each group's template by the name of its directory. */
+    Map<String, ConfigTemplate> addGroups(CertificateFolder folder, Map<String, String> brokerKeys)
+            throws IOException, CallException {
+        Map<String, ConfigTemplate> groups = new LinkedHashMap<>();
+        for (Path file : brokerFiles) {
+            ConfigTemplate broker = new ConfigTemplate(file, brokerKeys.keySet());
+            GroupLimit group = new GroupLimit(
+                    Optional.of(clusterNameOf(broker)),
+                    broker.find("brokerName")
+                            .orElseThrow(
+                                    () -> new CallException(
+                                            ExitCode.USAGE,
+                                            file
+                                                    + " has no brokerName; set it, because each certificate is limited to one group")));
+            if (groups.put(folder.addGroup(group), broker) != null) {
+                throw new CallException(
+                        ExitCode.USAGE,
+                        file + " is the second file for the group " + group + "; give one for each group");
+            }
+        }
+        return groups;
+    }
+
+    static void writeGroups(
+            ControllerConfig cluster,
+            CertificateFolder folder,
+            Map<String, ConfigTemplate> groups,
+            Map<String, String> brokerKeys)
+            throws IOException {
+        for (Map.Entry<String, ConfigTemplate> group : groups.entrySet()) {
+            ConfigTemplate broker = group.getValue();
+            Map<String, String> keys = new HashMap<>(brokerKeys);
+            keys.put("brokerClusterName", clusterNameOf(broker));
+            keys.put("controllerAddr", broker.find("controllerAddr").orElse(addressesOf(cluster)));
+            folder.writePrivate(group.getKey(), "broker.conf", broker.with(keys));
+            writeEnvironment(folder, group.getKey(), "broker.env");
+        }
+    }
+
+    private static String clusterNameOf(ConfigTemplate broker) {
+        return broker.find("brokerClusterName").orElse("DefaultCluster");
+    }
+
+    static Map<String, String> brokerKeys(String innerSecret, String adminSecret) {
+        return Map.of(
+                "useTLS", "true",
+                "authenticationEnabled", "true",
+                "authorizationEnabled", "true",
+                "authenticationMetadataProvider", AUTH + "authentication.provider.LocalAuthenticationMetadataProvider",
+                "authorizationMetadataProvider", AUTH + "authorization.provider.LocalAuthorizationMetadataProvider",
+                "innerClientAuthenticationCredentials",
+                        "{\"accessKey\":\"inner\",\"secretKey\":\"" + innerSecret + "\"}",
+                "initAuthenticationUser",
+                        "{\"username\":\"" + BROKERS_ADMIN + "\",\"password\":\"" + adminSecret + "\"}");
+    }
+
+    private static String addressesOf(ControllerConfig cluster) {
+        return cluster.advertised().values().stream().map(Object::toString).collect(Collectors.joining(";"));
+    }
+
+    /** RocketMQ's programs take the file of TLS from a Java option only. Both systemd and a shell read this form. */
+    static void writeEnvironment(CertificateFolder folder, String directory, String file) throws IOException {
+        folder.writePrivate(
+                directory, file, "JAVA_OPT_EXT=-Dtls.config.file=" + folder.installed(directory, SETTINGS) + "\n");
+        folder.addSettings(directory, VERIFY_SERVERS);
+    }
+}

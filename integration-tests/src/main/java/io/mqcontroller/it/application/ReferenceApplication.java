@@ -11,8 +11,10 @@ import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Patience;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,8 +55,18 @@ public final class ReferenceApplication implements AutoCloseable {
     /** Starts it on several broker groups that share the cluster's name server. */
     public static ReferenceApplication start(
             TestCluster cluster, Collection<String> brokerGroups, String name, List<String> jvmOptions) {
-        List<String> arguments =
-                new ArrayList<>(List.of("application", cluster.nameServer().address(), name));
+        return start(Host.LOCAL, cluster.folder(), cluster.nameServer().address(), brokerGroups, name, jvmOptions);
+    }
+
+    /** Starts it on any host, in this working directory. */
+    public static ReferenceApplication start(
+            Host host,
+            Path folder,
+            String nameServers,
+            Collection<String> brokerGroups,
+            String name,
+            List<String> jvmOptions) {
+        List<String> arguments = new ArrayList<>(List.of("application", nameServers, name));
         arguments.addAll(brokerGroups);
         List<String> options = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         // A rebalancing consumer otherwise unlocks a queue 20 s after its last renewal, even during its handler.
@@ -62,11 +74,11 @@ public final class ReferenceApplication implements AutoCloseable {
         options.addAll(jvmOptions);
         List<String> command = ApacheCommand.driver(
                 Checkout.NEWEST_RELEASE,
-                cluster.folder().resolve("home-" + name),
+                folder.resolve("home-" + name),
                 String.join(" ", options),
                 arguments.toArray(new String[0]));
         return new ReferenceApplication(
-                ManagedProcess.start("application-" + name, cluster.folder(), command, Map.of()));
+                ManagedProcess.start("application-" + name, folder, host.command(command), Map.of()));
     }
 
     public List<Send> sends() {

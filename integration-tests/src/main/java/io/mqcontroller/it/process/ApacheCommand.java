@@ -49,7 +49,7 @@ public final class ApacheCommand {
         command.addAll(options(home));
         command.add("-Drocketmq.home.dir=" + home);
         command.add("-Drmq.logback.configurationFile=" + logging(home.resolve("logback.xml"), home));
-        ClassArchives.of(version).ifPresent(archives -> command.add(archives.jvmOption(ClassPath.ROCKETMQ)));
+        classArchiveOption(version).ifPresent(command::add);
         command.addAll(List.of("-cp", jars(version) + "/*" + moreClassPath, mainClass));
         command.addAll(List.of(arguments));
         return command;
@@ -90,7 +90,13 @@ public final class ApacheCommand {
                 "JAVA_OPTS", String.join(" ", options));
     }
 
-    private static Path jars(String version) {
+    /** The option that speeds up a JVM whose class path begins with {@link #jars}. */
+    public static Optional<String> classArchiveOption(String version) {
+        return ClassArchives.of(version).map(archives -> archives.jvmOption(ClassPath.ROCKETMQ));
+    }
+
+    /** The directory with the jars of a release. */
+    public static Path jars(String version) {
         return ClassArchives.of(version).map(ClassArchives::jars).orElseGet(() -> Checkout.rocketMqJars(version));
     }
 

@@ -49,7 +49,7 @@ final class Provisioning {
             throw new IllegalStateException(
                     target.nameServer() + " lists no master of " + brokerGroup + "; start the group first");
         }
-        if (Credentials.hasSeparateAdmin()) {
+        if (Credentials.hasSeparateAdmin() && !Boolean.getBoolean("it.userExists")) {
             for (String address : addresses.values()) {
                 createUser(address, brokers.getCluster());
             }

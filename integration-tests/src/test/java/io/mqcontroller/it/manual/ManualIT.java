@@ -1,0 +1,27 @@
+package io.mqcontroller.it.manual;
+
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the manual on secured clusters with the recommended settings, under the reference application. */
+@Tag("nightly")
+@Tag("network")
+class ManualIT {
+    @Test
+    void thePreviousReleaseIsUpgradedAndMaintained() {
+        run(ProcedureChains::upgradeAndMaintain);
+    }
+
+    @Test
+    void aNewClusterIsRolledBackAndMigrated() {
+        run(ProcedureChains::rollBackAndMigrate);
+    }
+
+    private static void run(Consumer<ProcedureChains> chain) {
+        try (NamespaceSite site = new NamespaceSite();
+                SiteApplication application = new SiteApplication(site)) {
+            chain.accept(new ProcedureChains(new Manual(site), application));
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.mqcontroller.it.manual;
+
+import static io.mqcontroller.it.manual.Site.CONTROLLERS;
+import static io.mqcontroller.it.manual.Site.GROUP;
+import static io.mqcontroller.it.manual.Site.WORKSTATION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.delivery.DeliveryChecker;
+import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.delivery.Violation;
+import io.mqcontroller.it.history.Send;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Runs the reference application on the workstation, with no permissions but those that the manual gave its user. */
+public final class SiteApplication implements Application, AutoCloseable {
+    private final NamespaceSite site;
+    private final NavigableMap<Long, String> proceduresByStartMs = new TreeMap<>(Map.of(0L, "startup"));
+    private Optional<ReferenceApplication> started = Optional.empty();
+
+    public SiteApplication(NamespaceSite site) {
+        this.site = site;
+    }
+
+    @Override
+    public void start(String jvmOptions) {
+        // The checker's own consumer group.
+        site.await(
+                WORKSTATION,
+                "mqadmin createAcl -c DefaultCluster -s User:" + NAME + " -a Sub,Get -d Allow -r Group:reader",
+                "success");
+        String adminSecret = site.run(WORKSTATION, "cut -s -d'\"' -f2 secured/operator-admin/tools.yml");
+        List<String> options = new ArrayList<>(ShortTimers.CLIENTS);
+        options.addAll(List.of(
+                jvmOptions,
+                "-Dit.userExists=true",
+                "-Dit.user=" + NAME,
+                "-Dit.password=" + SECRET,
+                "-Dit.adminUser=admin",
+                "-Dit.adminPassword=" + adminSecret));
+        String nameServers = CONTROLLERS.stream().map(host -> host + ":9876").collect(Collectors.joining(";"));
+        started = Optional.of(ReferenceApplication.start(
+                site.host(WORKSTATION), site.home(WORKSTATION), nameServers, List.of(GROUP), NAME, options));
+        application().awaitBalanced();
+        application().startRequests();
+        application().awaitEachKind();
+    }
+
+    @Override
+    public void during(String name, Runnable procedure) {
+        System.out.println("== " + name);
+        proceduresByStartMs.put(System.currentTimeMillis(), name);
+        procedure.run();
+        application().awaitFlow();
+    }
+
+    @Override
+    public void finish() {
+        DeliveryChecker checker = application().finish();
+        count(checker.violations()).forEach((what, count) -> System.out.println(what + ": " + count));
+        assertEquals(Map.of(), count(checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM)));
+    }
+
+    private Map<String, Long> count(List<Violation> violations) {
+        return violations.stream()
+                .collect(Collectors.groupingBy(
+                        violation -> procedureAt(violation.atMs()) + ": " + violation.check() + " "
+                                + MessageKind.of(violation.key()),
+                        TreeMap::new,
+                        Collectors.counting()));
+    }
+
+    @Override
+    public void assertStoredBefore(String procedure) {
+        Set<String> missing = application().sends().stream()
+                .takeWhile(send -> !procedureAt(send.startMs()).equals(procedure))
+                .filter(send ->
+                        send.isAcknowledged() && MessageKind.of(send.key()).isImmediate())
+                .map(Send::key)
+                .collect(Collectors.toCollection(HashSet::new));
+        assertFalse(missing.isEmpty());
+        application().readTopics().forEach(topic -> topic.forEach(stored -> missing.remove(stored.key())));
+        assertEquals(Set.of(), missing);
+    }
+
+    private String procedureAt(long wallMs) {
+        return Objects.requireNonNull(proceduresByStartMs.floorEntry(wallMs)).getValue();
+    }
+
+    private ReferenceApplication application() {
+        return started.orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        started.ifPresent(ReferenceApplication::close);
+    }
+}

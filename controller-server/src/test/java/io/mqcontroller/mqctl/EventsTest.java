@@ -124,6 +124,41 @@ class EventsTest {
     }
 
     @Test
+    void peopleGetShortLinesAndScriptsEveryColumn() {
+        Event election =
+                ELECTION.toBuilder().setCause("operator").setWritesPausedMs(200).build();
+        Event asked = heardOf(1_700_000_000_200L).toBuilder()
+                .setKind(EventKind.OPERATOR_ASKED)
+                .setOrdinal(1_000_000)
+                .setController("n1")
+                .setWhat("switch over to 2")
+                .setCause("operator")
+                .setAskedBy("admin (certificate) 10.0.0.9:33566")
+                .build();
+        try (CtlHarness ctl = new CtlHarness(request -> answer(election, asked))) {
+            ctl.expect(0, "events --inputs");
+            assertEquals(
+                    List.of(
+                            "EVENT           GROUP       CHANGE (CAUSE)",
+                            "master changed  C/broker-a  1 -> 2, epoch 5, set [1,2] -> [2] (operator)",
+                            "                              election 130 ms, writes paused 200 ms",
+                            "                              2, in sync: alive, epoch 4, offset 500",
+                            "request served  C/broker-a  n1: switch over to 2 (operator admin from 10.0.0.9)"),
+                    ctl.output()
+                            .lines()
+                            .map(line -> line.substring(ctl.output().indexOf("EVENT")))
+                            .toList());
+            ctl.expect(
+                    0,
+                    "events -o plain",
+                    "\t12\toperator asked\tC/broker-a\tn1: switch over to 2\toperator at admin (certificate) 10.0.0.9:33566\t-\n");
+        }
+        assertEquals(
+                "2023-11-14 22:13:20.200  operator asked  C/broker-a: n1: switch over to 2 (operator at admin (certificate) 10.0.0.9:33566)\n",
+                new Renderer(Format.plain, false).render(EventReports.line(asked, ZoneOffset.UTC)));
+    }
+
+    @Test
     void programsGetWhoAskedForIt() {
         Event asked = Event.newBuilder()
                 .setKind(EventKind.OPERATOR_ASKED)

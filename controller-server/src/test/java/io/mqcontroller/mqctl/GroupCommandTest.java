@@ -138,12 +138,12 @@ class GroupCommandTest {
         assertEquals(
                 """
                 C/broker-a is degraded
-                master 1 under masterEpoch 4; SyncStateSet [1] at epoch 9
-                the master's lease blocks elections for another 1800 ms, unless it is renewed
+                master 1 under masterEpoch 4; SyncStateSet [1] under syncStateSetEpoch 9
+                the master holds a lease, valid for another 1800 ms and renewed by each heartbeat
 
-                ID  ADDRESS         ROLE           IN SYNC  ALIVE  HEARTBEAT   THROUGH  EPOCH  OFFSET  LAG  ELECTABLE
-                1   10.0.0.1:10911  master, agent  yes      yes    120 ms ago  n0       4      5000    -    yes
-                2   10.0.0.2:10911  down           no       no     none yet    -        -      -       -    never heard of
+                ID  ADDRESS         ROLE           IN SYNC  ALIVE  HEARTBEAT   THROUGH  LOG EPOCH  OFFSET  LAG  ELECTABLE
+                1   10.0.0.1:10911  master, agent  yes      yes    120 ms ago  n0       4          5000    -    yes
+                2   10.0.0.2:10911  down           no       no     none yet    -        -          -       -    never heard of
                 """,
                 ctl.output());
         assertEquals(0, ctl.run("group", "describe", "C/broker-a", "-o", "json"));
@@ -310,8 +310,8 @@ class GroupCommandTest {
                 .build());
         assertEquals(0, ctl.run("group", "describe", "broker-a"));
         assertTrue(ctl.output().contains("EPOCH  BEGINS  OFFSET"), ctl.output());
-        assertTrue(ctl.output().contains("4      0       5000"), ctl.output());
-        assertTrue(ctl.output().contains("-      4096    -"), ctl.output());
+        assertTrue(ctl.output().contains("4          0       5000"), ctl.output());
+        assertTrue(ctl.output().contains("-          4096    -"), ctl.output());
         assertTrue(ctl.output().contains("replica 2 begins at 4096, after unconsumed messages"), ctl.output());
         assertEquals(0, ctl.run("group", "describe", "broker-a", "-o", "json"));
         assertTrue(ctl.output().contains("\"minOffset\" : 4096"), ctl.output());

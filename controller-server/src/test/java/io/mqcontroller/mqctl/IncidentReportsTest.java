@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.proto.controller.EventsReply;
@@ -115,5 +116,48 @@ class IncidentReportsTest {
                                 .setGroup(GroupFixtures.GROUP)
                                 .build()),
                 pauses);
+    }
+
+    @Test
+    void aPauseCanBeGivenInDays() {
+        ctl.expect(0, "pause --for 3d");
+        assertEquals(3 * 86_400_000, pauses.get(0).getDurationMs());
+    }
+
+    @Test
+    void anOlderEpochIsCalledNormalOnlyAtTheMastersOffset() {
+        group.getReplicasBuilder(0).setLastEpoch(10).setMaxOffset(500);
+        group.getReplicasBuilder(1).setLastEpoch(8).setMaxOffset(500);
+        ctl.expect(0, "group describe broker-a", "replica 2 is at the master's offset; an older LOG EPOCH is normal");
+        ctl.expect(0, "group describe broker-a -o plain --headers", "\tEPOCH\t");
+        group.getReplicasBuilder(1).setMaxOffset(400);
+        ctl.expect(0, "group describe broker-a");
+        assertFalse(ctl.output().contains("is normal"), ctl.output());
+    }
+
+    @Test
+    void doctorSumsUpPassedChecksOnlyForPeople() {
+        ctl.expect(
+                1,
+                "doctor",
+                "to do  controllers: 1 controller",
+                "ok     leader, ",
+                "checks passed; --all",
+                "client pause: ");
+        assertFalse(ctl.output().contains("have a leader"), ctl.output());
+        for (String options : List.of("--all", "-o plain", "-o json")) {
+            ctl.expect(1, "doctor " + options, "the controllers have a leader");
+        }
+    }
+
+    @Test
+    void doctorWarnsPeopleOnceOfASharedHost() {
+        group.getReplicasBuilder(1).setAddress("h1:20911");
+        group.addSurvivesBuilder().setFailure("LOST_MACHINE").setVerdict("NO").addObstacles("SAME_HOST");
+        ctl.expect(1, "doctor", "several replicas run on h1");
+        assertFalse(ctl.output().contains("durability"), ctl.output());
+        ctl.expect(1, "doctor -o json", "survives a lost machine: no");
+        group.getSurvivesBuilder(0).addObstacles("ASYNC_REPLICATION");
+        ctl.expect(1, "doctor", "survives a lost machine: no");
     }
 }

@@ -145,7 +145,7 @@ class WatchTest {
             List<String> lines = small.output().replace(CLEAR, "").lines().toList();
             assertEquals(23, lines.size(), small::output);
             assertTrue(lines.stream().allMatch(line -> line.length() <= 80), small::output);
-            small.assertPrinted("n0", "epoch 30", "192.168.100.200:41812");
+            small.assertPrinted("n0", "epoch 30", "from 192.168.100.200)");
         }
     }
 }

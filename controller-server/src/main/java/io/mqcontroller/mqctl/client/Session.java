@@ -100,22 +100,23 @@ public final class Session {
         onInterrupt = new OnInterrupt(err);
     }
 
-    /** Reads 500ms, 5s, 1m, 1h. */
+    /** Reads 500ms, 5s, 1m, 1h, 3d. */
     public static final class TimeConverter implements ITypeConverter<Duration> {
-        private static final Pattern TIME = Pattern.compile("([0-9]{1,9})(ms|s|m|h|)");
+        private static final Pattern TIME = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d|)");
 
         @Override
         public Duration convert(String text) {
             Matcher parts = TIME.matcher(text);
             if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
                 throw new TypeConversionException(
-                        "invalid duration \"" + text + "\"; expected a value above 0, such as 500ms, 5s, 1m or 1h");
+                        "invalid duration \"" + text + "\"; expected a value above 0, such as 500ms, 5s, 1m, 1h or 3d");
             }
             long number = Long.parseLong(parts.group(1));
             return switch (parts.group(2)) {
                 case "ms" -> Duration.ofMillis(number);
                 case "m" -> Duration.ofMinutes(number);
                 case "h" -> Duration.ofHours(number);
+                case "d" -> Duration.ofDays(number);
                 default -> Duration.ofSeconds(number);
             };
         }

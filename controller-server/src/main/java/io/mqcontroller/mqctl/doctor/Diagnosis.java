@@ -43,6 +43,22 @@ final class Diagnosis {
         return findings;
     }
 
+    /** The findings, with those that passed merged into one. */
+    List<Finding> summary() {
+        List<String> passed =
+                findings.stream().filter(Finding::isWell).map(Finding::what).toList();
+        if (passed.size() < 2) {
+            return findings;
+        }
+        List<Finding> summary = new ArrayList<>(findings);
+        summary.removeIf(Finding::isWell);
+        summary.add(new Finding(
+                String.join(", ", passed.stream().distinct().toList()),
+                passed.size() + " checks passed; --all lists them",
+                ""));
+        return summary;
+    }
+
     private void add(String what, boolean well, String found, String remedy) {
         findings.add(new Finding(what, found, well ? "" : remedy));
     }

@@ -42,6 +42,9 @@ public final class DoctorCommand extends SessionCommand {
     @Option(names = "--strict", description = "Treat warnings as problems.")
     private boolean strict;
 
+    @Option(names = "--all", description = "List every finding, as the formats for scripts do.")
+    private boolean listAll;
+
     @Override
     public Integer call() throws CallException {
         Controllers controllers = session().controllers();
@@ -57,9 +60,13 @@ public final class DoctorCommand extends SessionCommand {
         cluster.nodes().forEach(node -> ids.put(node.endpoint(), node.name()));
         Diagnosis diagnosis = new Diagnosis(
                 cluster, metrics(controllers, answering, ids), configurations(controllers, answering, ids));
-        List<Finding> findings = new ArrayList<>(diagnosis.findings());
+        boolean brief = session().isForPeople() && !listAll;
+        List<Finding> findings = new ArrayList<>(brief ? diagnosis.summary() : diagnosis.findings());
         cluster.leader().ifPresent(leader -> findings.addAll(brokers(controllers, leader.getWallMs())));
         findings.addAll(security(controllers, answering, ids));
+        if (brief) {
+            findings.removeIf(GroupRisks::repeatsPlacement);
+        }
         if (strict) {
             findings.replaceAll(Finding::strict);
         }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 /** Warns of groups that work now, but may lose messages or fail over badly. Groups with the same risk share one finding. */
 final class GroupRisks {
     private static final int MAX_NAMED = 5;
+    private static final String SEPARATE_HOSTS = "run each replica of a group on its own machine";
     private static final long FORGOTTEN_DRAIN_MS = Duration.ofHours(1).toMillis();
 
     private final Map<Finding, List<String>> affected = new LinkedHashMap<>();
@@ -47,6 +49,11 @@ final class GroupRisks {
         return findings;
     }
 
+    /** Whether the finding only follows from a shared host, which has a warning of its own. */
+    static boolean repeatsPlacement(Finding finding) {
+        return finding.what().equals("durability") && finding.remedy().equals(SEPARATE_HOSTS);
+    }
+
     private void add(GroupDetails group, Finding finding) {
         affected.computeIfAbsent(finding, same -> new ArrayList<>()).add(Groups.name(group.getGroup()));
     }
@@ -69,6 +76,10 @@ final class GroupRisks {
             add(group, Finding.warn("durability", "unknown", "upgrade the controllers"));
         } else if (verdicts.stream().allMatch(DurabilityReports::survives)) {
             add(group, new Finding("durability", found, ""));
+        } else if (verdicts.stream()
+                .allMatch(verdict -> DurabilityReports.survives(verdict)
+                        || verdict.getObstaclesList().equals(List.of("SAME_HOST")))) {
+            add(group, Finding.warn("durability", found, SEPARATE_HOSTS));
         } else {
             add(
                     group,
@@ -125,16 +136,12 @@ final class GroupRisks {
         Set<String> shared = new TreeSet<>();
         for (ReplicaDetails replica : group.getReplicasList()) {
             String host = GroupReports.machineOf(replica);
-            if (!replica.getLearner() && !hosts.add(host)) {
+            if (!replica.getLearner() && !hosts.add(host.toLowerCase(Locale.ROOT))) {
                 shared.add(host);
             }
         }
-        shared.forEach(host -> add(
-                group,
-                Finding.warn(
-                        "placement",
-                        "several replicas run on " + host,
-                        "run each replica of a group on its own machine")));
+        shared.forEach(
+                host -> add(group, Finding.warn("placement", "several replicas run on " + host, SEPARATE_HOSTS)));
     }
 
     private void drains(GroupDetails group, long nowWallMs) {

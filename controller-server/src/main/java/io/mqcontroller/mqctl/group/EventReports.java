@@ -16,6 +16,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Renders events of the history as text and fields. */
@@ -34,15 +36,19 @@ public final class EventReports {
             EventKind.REPLICA_DRAINED,
             EventKind.REPLICA_UNDRAINED);
 
+    /** For example {@code admin (certificate) 10.0.0.9:33566}, or only the address. */
+    private static final Pattern CALLER = Pattern.compile("(?:(.+) \\([a-z]+\\) )?(.+):[0-9]+");
+
     private EventReports() {}
 
     /**
+     * Events with all their columns and fields, which scripts depend on.
+     *
      * @param inputs also what elections were decided on
      * @param zone in which times are shown to people
      */
     public static Report list(List<Event> events, boolean inputs, ZoneId zone) {
-        Table table =
-                new Table("TIME", "INDEX", "EVENT", "GROUP", "CHANGE", "CAUSE", "TOOK").dropIfNarrow("INDEX", "TOOK");
+        Table table = new Table("TIME", "INDEX", "EVENT", "GROUP", "CHANGE", "CAUSE", "TOOK");
         List<Object> fields = new ArrayList<>();
         for (Event event : events) {
             table.row(
@@ -50,15 +56,38 @@ public final class EventReports {
                     event.getIndex(),
                     kindOf(event),
                     event.hasGroup() ? Groups.name(event.getGroup()) : "-",
-                    changeCell(event),
-                    event.getUnclean() ? Cell.of(event.getCause() + ", UNCLEAN", Tone.BAD) : causeOf(event),
+                    changeOf(event),
+                    event.getUnclean() ? event.getCause() + ", UNCLEAN" : causeOf(event),
                     event.hasDurationMs() ? Cell.duration(event.getDurationMs()) : "-");
             if (inputs) {
                 event.getInputsList().forEach(input -> table.row("", "", "", "", "  " + input, "", ""));
             }
             fields.add(fields(event));
         }
-        Report report = new Report("Events").field("events", fields).table(table);
+        return reportOf(events, table).field("events", fields);
+    }
+
+    /** Events for people. Only the last column has long texts, so that one long event does not widen every line. */
+    public static Report compact(List<Event> events, boolean inputs, ZoneId zone) {
+        Table table = new Table("TIME", "EVENT", "GROUP", "CHANGE (CAUSE)");
+        for (Event event : events) {
+            table.row(
+                    timeOf(event, zone),
+                    labelOf(event),
+                    event.hasGroup() ? Groups.name(event.getGroup()) : Table.NOTHING,
+                    Cell.of(explained(event, shortCauseOf(event), isTimed(event) ? "" : took(event)), toneOf(event)));
+            if (isTimed(event)) {
+                table.row("", "", "", "  " + timing(event));
+            }
+            if (inputs) {
+                event.getInputsList().forEach(input -> table.row("", "", "", "  " + input));
+            }
+        }
+        return reportOf(events, table);
+    }
+
+    private static Report reportOf(List<Event> events, Table table) {
+        Report report = new Report("Events").table(table);
         return events.isEmpty() ? report.line("No events are recorded.") : report;
     }
 
@@ -68,35 +97,53 @@ public final class EventReports {
         for (Event event : events) {
             ZonedDateTime at = Instant.ofEpochMilli(event.getAtWallMs()).atZone(now.getZone());
             String time = (at.toLocalDate().equals(now.toLocalDate()) ? TODAY : EARLIER).format(at);
-            table.row(event.getAtWallMs() == 0 ? Table.NOTHING : time, Cell.of(sentence(event), toneOf(event)));
+            table.row(event.getAtWallMs() == 0 ? Table.NOTHING : time, sentence(event));
         }
-        Report report = new Report("Events").table(table);
-        return events.isEmpty() ? report.line("No events are recorded.") : report;
+        return reportOf(events, table);
     }
 
     /** One event as a line. */
     public static Report line(Event event, ZoneId zone) {
+        String time = timeOf(event, zone).shown() + "  ";
+        Cell sentence = sentence(event);
         return new Report("Event")
                 .field("event", fields(event))
-                .line(timeOf(event, zone).shown() + "  " + sentence(event));
+                .line(new Cell(time + sentence.shown(), time + sentence.plain(), Tone.NONE));
     }
 
-    private static String sentence(Event event) {
+    private static Cell sentence(Event event) {
         String group = event.hasGroup() ? Groups.name(event.getGroup()) + ": " : "";
-        String took = event.hasDurationMs() ? ", took " + event.getDurationMs() + " ms" : "";
-        if (isTimed(event)) {
-            took = "; " + timing(event);
+        String took = isTimed(event) ? "; " + timing(event) : took(event);
+        return new Cell(
+                labelOf(event) + "  " + group + explained(event, shortCauseOf(event), took),
+                kindOf(event) + "  " + group + explained(event, causeOf(event), took),
+                toneOf(event));
+    }
+
+    private static String explained(Event event, String cause, String took) {
+        return changeOf(event) + " (" + cause + (event.getUnclean() ? ", UNCLEAN" : "") + took + ")";
+    }
+
+    private static String took(Event event) {
+        return event.hasDurationMs() ? ", took " + event.getDurationMs() + " ms" : "";
+    }
+
+    /** A request is recorded with its response, so it follows the changes that it caused. */
+    private static String labelOf(Event event) {
+        return event.getKind() == EventKind.OPERATOR_ASKED ? "request served" : kindOf(event);
+    }
+
+    /** Leaves out the client's port and how it authenticated. */
+    private static String shortCauseOf(Event event) {
+        Matcher caller = CALLER.matcher(event.getAskedBy());
+        if (!caller.matches()) {
+            return causeOf(event);
         }
-        return kindOf(event) + "  " + group + changeOf(event) + " (" + causeOf(event)
-                + (event.getUnclean() ? ", UNCLEAN" : "") + took + ")";
+        return event.getCause() + (caller.group(1) == null ? "" : " " + caller.group(1)) + " from " + caller.group(2);
     }
 
     private static Tone toneOf(Event event) {
         return event.getUnclean() || event.getKind() == EventKind.MESSAGES_LOST ? Tone.BAD : Tone.NONE;
-    }
-
-    private static Cell changeCell(Event event) {
-        return new Cell(changeOf(event) + (isTimed(event) ? "; " + timing(event) : ""), changeOf(event), toneOf(event));
     }
 
     private static boolean isTimed(Event event) {

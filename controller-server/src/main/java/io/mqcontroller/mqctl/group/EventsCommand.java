@@ -23,9 +23,6 @@ import picocli.CommandLine.Parameters;
 public final class EventsCommand extends SessionCommand {
     private static final int DEFAULT_LIMIT = 50;
 
-    /** Controllers tell no more at once. */
-    private static final int MOST = 500;
-
     @Parameters(paramLabel = "GROUP", arity = "0..1", description = "Show only the events of this group.")
     private String group = "";
 
@@ -51,7 +48,7 @@ public final class EventsCommand extends SessionCommand {
             throw new CallException(ExitCode.USAGE, "--limit must be at least 1");
         }
         long sinceMs = since.isEmpty() ? 0 : PointInTime.parse(since, ZonedDateTime.now(ZoneId.systemDefault()));
-        int wanted = limit != null ? limit : since.isEmpty() ? DEFAULT_LIMIT : MOST;
+        int wanted = limit != null ? limit : since.isEmpty() ? DEFAULT_LIMIT : Events.MAX_LIMIT;
         Controllers controllers = session().controllers();
         if (follow) {
             EventFollower follower = new EventFollower(session(), controllers, group);
@@ -60,7 +57,12 @@ public final class EventsCommand extends SessionCommand {
             return ExitCode.OK.number();
         }
         List<Event> events = since(sinceMs, Events.ask(controllers, Events.of(group, wanted)));
-        session().print(EventReports.list(events, inputs, ZoneId.systemDefault()));
+        ZoneId zone = ZoneId.systemDefault();
+        session()
+                .print(
+                        session().isForPeople()
+                                ? EventReports.compact(events, inputs, zone)
+                                : EventReports.list(events, inputs, zone));
         return ExitCode.OK.number();
     }
 

@@ -185,13 +185,13 @@ public final class GroupReports {
         Report report = new Report("Group").field("group", fields(group));
         report.line(headline(group, state));
         report.line("master " + (group.getMaster() == 0 ? "none" : group.getMaster()) + " under masterEpoch "
-                + group.getMasterEpoch() + "; SyncStateSet " + setOf(group) + " at epoch "
+                + group.getMasterEpoch() + "; SyncStateSet " + setOf(group) + " under syncStateSetEpoch "
                 + group.getSyncStateSetEpoch());
         if (group.getLeaseGivenBack()) {
             report.line("the master has released its lease and accepts no more writes in this epoch");
         } else if (group.getLeaseLeftMs() > 0) {
-            report.line("the master's lease blocks elections for another " + group.getLeaseLeftMs()
-                    + " ms, unless it is renewed");
+            report.line("the master holds a lease, valid for another " + group.getLeaseLeftMs()
+                    + " ms and renewed by each heartbeat");
         }
         if (!group.getTrouble().isEmpty()) {
             report.line(group.getTrouble(), Tone.BAD);
@@ -216,11 +216,23 @@ public final class GroupReports {
                 .forEach(replica -> report.line(missingBeginning(replica) + " while it is master", Tone.WARNING));
         describeIncidents(report, group);
         report.table(replicas(group));
+        masterOf(group).ifPresent(master -> explainOlderEpochs(report, group, master));
         DurabilityReports.addTo(report, group);
         if (group.hasProblem()) {
             Problems.addSteps(report, group.getProblem());
         }
         return report;
+    }
+
+    private static void explainOlderEpochs(Report report, GroupDetails group, ReplicaDetails master) {
+        group.getReplicasList().stream()
+                .filter(slave -> slave.getAlive()
+                        && group.getSyncStateSetList().contains(slave.getBrokerId())
+                        && slave.getMaxOffset() == master.getMaxOffset()
+                        && slave.getLastEpoch() >= 0
+                        && slave.getLastEpoch() < master.getLastEpoch())
+                .forEach(slave -> report.line("replica " + slave.getBrokerId()
+                        + " is at the master's offset; an older LOG EPOCH is normal while no messages arrive"));
     }
 
     private static void describeIncidents(Report report, GroupDetails group) {
@@ -289,6 +301,7 @@ public final class GroupReports {
                         "OFFSET",
                         "LAG",
                         "ELECTABLE")
+                .label("EPOCH", "LOG EPOCH")
                 .showIfUsed("ZONE")
                 .showIfUsed("PRIORITY")
                 .showToPeopleIfUsed("BEGINS");

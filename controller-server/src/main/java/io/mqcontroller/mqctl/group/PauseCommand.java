@@ -46,7 +46,7 @@ public abstract class PauseCommand extends SessionCommand {
                 names = "--for",
                 paramLabel = "TIME",
                 converter = Session.TimeConverter.class,
-                description = "The pause expires after TIME, at most 168h. Default: 1h.")
+                description = "The pause expires after TIME, at most 7d. Default: 1h.")
         private Duration duration = Duration.ofHours(1);
 
         @Option(names = "--reason", paramLabel = "TEXT", description = "A note for other operators.")

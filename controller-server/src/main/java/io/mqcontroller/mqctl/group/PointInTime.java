@@ -21,7 +21,7 @@ final class PointInTime {
      */
     static long parse(String text, ZonedDateTime now) throws CallException {
         try {
-            if (text.matches("[0-9]+(ms|s|m|h)")) {
+            if (text.matches("[0-9]+(ms|s|m|h|d)")) {
                 return now.minus(new Session.TimeConverter().convert(text))
                         .toInstant()
                         .toEpochMilli();

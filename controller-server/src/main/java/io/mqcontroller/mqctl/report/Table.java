@@ -1,8 +1,10 @@
 package io.mqcontroller.mqctl.report;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +18,7 @@ public final class Table {
     private final List<List<Cell>> rows = new ArrayList<>();
     private final Set<String> shownIfUsed = new HashSet<>();
     private final Set<String> forPeople = new HashSet<>();
+    private final Map<String, String> labels = new HashMap<>();
     private List<String> droppable = List.of();
 
     public Table(String... heads) {
@@ -41,6 +44,16 @@ public final class Table {
     public Table showToPeopleIfUsed(String head) {
         forPeople.add(head);
         return showIfUsed(head);
+    }
+
+    /** People see another heading than the one that scripts depend on. */
+    public Table label(String head, String label) {
+        labels.put(head, label);
+        return this;
+    }
+
+    List<String> shownHeads() {
+        return heads.stream().map(head -> labels.getOrDefault(head, head)).toList();
     }
 
     /** Names the columns that people can do without, in the order in which a narrow terminal drops them. */

@@ -24,7 +24,7 @@ final class TableText {
         columns = table.shownColumns();
         widths = new int[table.heads().size()];
         for (int i : columns) {
-            widths[i] = table.heads().get(i).length();
+            widths[i] = table.shownHeads().get(i).length();
             for (List<Cell> row : table.rows()) {
                 widths[i] = Math.max(widths[i], row.get(i).shown().length());
             }
@@ -56,7 +56,7 @@ final class TableText {
     void appendTo(StringBuilder text) {
         append(
                 text,
-                table.heads().stream()
+                table.shownHeads().stream()
                         .map(head -> Cell.of(head, Cell.Tone.STRONG))
                         .toList());
         table.rows().forEach(row -> append(text, row));

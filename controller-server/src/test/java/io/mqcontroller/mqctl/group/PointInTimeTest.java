@@ -19,6 +19,7 @@ class PointInTimeTest {
     @Test
     void whatOperatorsWriteIsUnderstood() throws CallException {
         assertEquals("2026-11-21T01:50:00Z", parsed("10m"));
+        assertEquals("2026-11-19T02:00:00Z", parsed("2d"));
         assertEquals("2026-11-21T00:15:00Z", parsed("1:15"));
         assertEquals("2026-11-20T22:15:00Z", parsed("23:15"), "yesterday's");
         assertEquals("2026-11-20T23:30:00Z", parsed("2026-11-21T00:30"));

@@ -148,7 +148,7 @@ class SecurityIT {
 
     private OperatorCommand.Result events(TestCluster cluster) {
         return new OperatorCommand(folder, cluster.controllers().awaitLeader().address())
-                .run("-c", cluster.folder().resolve("controllers/n0.conf").toString(), "events");
+                .run("-c", cluster.folder().resolve("controllers/n0.conf").toString(), "events", "-o", "plain");
     }
 
     private Path makeCertificates(TestCluster cluster) {

@@ -1,13 +1,14 @@
 import { get } from './api.js';
 import { byId, element, facts } from './dom.js';
-import { settingsOf, survivalOf } from './durability.js';
+import { survivalOf } from './durability.js';
 import { bytes, count, duration, pauseTerms, set } from './format.js';
 import { historyOf } from './history.js';
 import { lagChart } from './lags.js';
 import { said, text } from './language.js';
 import { lossesOf } from './losses.js';
 import { STATES } from './model.js';
-import { explained } from './problems.js';
+import { explained, isOfPause, shownBelow } from './problems.js';
+import { settingsOf } from './settings.js';
 import { Timeline } from './timeline.js';
 
 const REFRESH_MS = 2000;
@@ -38,7 +39,7 @@ function lagOf(replica) {
 function warningsOf({ pause }, more) {
   const flapping = more?.flapping;
   return [
-    pause && text('pause.of-group', { terms: pauseTerms(pause) }),
+    pause && !isOfPause(more?.problem) && text('pause.of-group', { terms: pauseTerms(pause) }),
     flapping && text(flapping.backoffMs > 0 ? 'detail.braked' : 'detail.flapping', {
       n: flapping.elections, window: duration(flapping.windowMs), time: duration(flapping.backoffMs),
     }),
@@ -72,6 +73,11 @@ export class Detail {
   /** Shows the group that is open as it is now, if it is one of these. */
   refreshAfter(changed) {
     if (changed.has(this.#key)) this.show();
+  }
+
+  /** Of the open group, or null. */
+  get key() {
+    return this.#key;
   }
 
   get isOpen() {
@@ -143,16 +149,19 @@ export class Detail {
   #body(group) {
     const more = this.#more;
     const losses = more?.losses ?? [];
+    const [pause] = [group.pause, this.#model.problems.pause].filter(Boolean).sort((a, b) => b.until - a.until);
+    const obstacle = isOfPause(more?.problem) && more.troubleReason?.code === 'ELECTIONS_PAUSED' ? '' : reason(more?.trouble, more?.troubleReason);
     const detailed = (replica) => ({ ...replica, ...more?.replicas.find((known) => known.id === replica.id) });
     return [
       this.#said ? element('p', { role: 'status' }, this.#said) : null,
       this.#note ? element('p', { class: 'soft' }, this.#note) : null,
       ...warningsOf(group, more),
-      more?.problem ? explained(more.problem, reason(more.trouble, more.troubleReason)) : null,
+      more?.problem ? explained(more.problem, obstacle, pause) : null,
       lossesOf(text('losses.title'), losses.filter((loss) => loss.state === 'OPEN')),
-      more?.replicaProblem ? explained(more.replicaProblem) : null,
+      more?.replicaProblem ? explained(shownBelow(more.problem, more.replicaProblem), '', pause) : null,
       element('div', { class: 'cards' }, this.#roles(group), survivalOf(more?.survives ?? [])),
-      element('div', { class: 'cards' }, ...group.replicas.map((replica) => this.#replica(group, detailed(replica)))),
+      element('div', { class: 'cards replicas' }, ...group.replicas.map((replica) => this.#replica(group, detailed(replica)))),
+      settingsOf(more?.replicas ?? []),
       lossesOf(text('losses.closed'), losses.filter((loss) => loss.state !== 'OPEN')),
     ].filter(Boolean);
   }
@@ -195,7 +204,6 @@ export class Detail {
         [text('detail.lease'), replica.leaseRemainingMs > 0 ? duration(replica.leaseRemainingMs) : ''],
         [text('detail.not-electable'), reason(replica.notElectable, replica.notElectableReason)],
         [text('detail.why-not-in-sync'), reason(replica.notInSync, replica.notInSyncReason)]),
-      settingsOf(replica),
       isMaster ? null : this.#lags(replica.id));
   }
 

@@ -4,20 +4,18 @@ import { text } from './language.js';
 let made = 0;
 
 /**
- * Asks before something is done. What comes back from `action` tells whether it is over; what it throws is shown.
+ * A form that runs `action`, and shows the problem that it returns.
  *
  * @param title what it is about
  * @param texts what may happen, a paragraph each
  * @param label of the button that does it
- * @param danger whether it may cost something: then the other button has the focus
- * @param fields inputs, the first of which has the focus
- * @param back gives the element that has the focus afterwards, for what was clicked may have been drawn anew
+ * @param danger whether it may cost something
+ * @param fields inputs
+ * @param cancel a second button
  */
-export function ask({ title, texts, label, danger = false, fields = [], back = () => null }, action) {
-  const titleId = `dialog-${++made}`;
+export function formOf({ title, texts, label, danger = false, fields = [], cancel = null }, action) {
   const said = element('p', { class: 'bad', role: 'alert' });
   const ok = element('button', { class: danger ? 'main danger' : 'main' }, label);
-  const cancel = element('button', { type: 'button', onclick: () => dialog.close() }, text('page.cancel'));
   const onsubmit = async (event) => {
     event.preventDefault();
     if (ok.disabled) return;
@@ -29,8 +27,6 @@ export function ask({ title, texts, label, danger = false, fields = [], back = (
       if (problem) {
         said.textContent = problem;
         fields[0]?.focus();
-      } else {
-        dialog.close();
       }
     } catch {
       said.textContent = text('actions.uncertain');
@@ -39,16 +35,30 @@ export function ask({ title, texts, label, danger = false, fields = [], back = (
       ok.removeAttribute('aria-busy');
     }
   };
+  return element('form', { onsubmit },
+    element('h3', { id: `form-${++made}` }, title),
+    ...texts.filter(Boolean).map((told) => element('p', {}, told)),
+    ...fields, said, element('div', { class: 'panel' }, ok, cancel));
+}
+
+/**
+ * Shows such a form in a dialog, until `action` returns no problem. The button of a dangerous action does not get the focus.
+ *
+ * @param back gives the element that has the focus afterwards, for what was clicked may have been drawn anew
+ */
+export function ask({ back = () => null, ...question }, action) {
+  const cancel = element('button', { type: 'button', onclick: () => dialog.close() }, text('page.cancel'));
+  const form = formOf({ ...question, cancel }, async () => {
+    const problem = await action();
+    if (!problem) dialog.close();
+    return problem;
+  });
   const onclose = () => {
     dialog.remove();
     if (document.activeElement === document.body || document.activeElement === null) back()?.focus();
   };
-  const dialog = element('dialog', { 'aria-labelledby': titleId, onclose },
-    element('form', { onsubmit },
-      element('h3', { id: titleId }, title),
-      ...texts.filter(Boolean).map((told) => element('p', {}, told)),
-      ...fields, said, element('div', { class: 'panel' }, ok, cancel)));
+  const dialog = element('dialog', { 'aria-labelledby': form.querySelector('h3').id, onclose }, form);
   document.body.append(dialog);
   dialog.showModal();
-  (fields[0] ?? (danger ? cancel : ok)).focus();
+  (question.fields?.[0] ?? (question.danger ? cancel : form.querySelector('.main'))).focus();
 }

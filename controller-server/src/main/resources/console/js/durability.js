@@ -23,10 +23,3 @@ export function survivalOf(survives) {
     element('h3', {}, text('survives.title')),
     facts(...survives.map((survival) => [said(`FAILURE_${survival.failure}`, survival.failure), verdictOf(survival)])));
 }
-
-/** Shows the durability settings that are in effect on a replica; null if it does not report them. */
-export function settingsOf({ settings }) {
-  if (!settings) return null;
-  return element('div', { class: 'settings' }, element('span', { class: 'soft' }, text('survives.settings')),
-    ...Object.entries(settings).map(([key, value]) => element('code', {}, `${key} = ${value}`)));
-}

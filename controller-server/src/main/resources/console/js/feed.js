@@ -4,24 +4,23 @@ const TIMEOUT_MS = 15_000;
 /** Something comes every other second; a connection on which nothing does is gone, whatever the browser thinks of it. */
 const SILENT_MS = 8000;
 
-/** In place of a time: nothing comes before somebody signs in. */
-export const SIGNED_OUT = -1;
-
 /**
  * Brings the model what the server says: the state once, then its changes. `onLink` is told whether they come, and since when they
- * don't.
+ * don't. `onSignedOut` runs if the state needs a sign-in; the feed then stops, unless that call fails.
  */
 export class Feed {
   #model;
   #onLink;
+  #onSignedOut;
   #source = null;
   #again = 0;
   #heardAt = 0;
   #live = false;
 
-  constructor(model, onLink) {
+  constructor(model, onLink, onSignedOut) {
     this.#model = model;
     this.#onLink = onLink;
+    this.#onSignedOut = onSignedOut;
     setInterval(() => this.#watch(), 1000);
   }
 
@@ -32,7 +31,7 @@ export class Feed {
     try {
       const answer = await fetch('/api/v1/state', { signal: AbortSignal.timeout(TIMEOUT_MS) });
       if (answer.status === 401) {
-        this.#onLink(false, SIGNED_OUT);
+        await this.#onSignedOut();
         return;
       }
       if (!answer.ok) throw new Error(`${answer.status}`);

@@ -50,11 +50,16 @@ function pauseLine(ofAll, groups) {
   return element('p', { class: 'warn' }, ...naming(groups, groups.length, (names) => text('headline.paused', { names, time: time(until) })));
 }
 
-/** Shows the worst problem on top of the page. Open losses and pauses get their own lines, so that no other problem hides them. */
-export function showHeadline(model) {
+/**
+ * Shows the worst problem on top of the page. Open losses and pauses get their own lines, so that no other problem hides them.
+ *
+ * @param openKey of the group whose page is open, which states its pause itself
+ */
+export function showHeadline(model, openKey) {
   const groups = [...model.groups.values()];
-  const notices = [lossLine(groups.filter((group) => group.lost)), pauseLine(model.problems.pause, groups.filter((group) => group.pause))];
-  const problem = model.problems.code === 'ALL_WELL' && notices.some(Boolean) ? null : problemLine(model);
+  const paused = groups.filter((group) => group.pause);
+  const notices = [lossLine(groups.filter((group) => group.lost)), pauseLine(model.problems.pause, paused.filter(({ key }) => key !== openKey))];
+  const problem = model.problems.code === 'ALL_WELL' && (paused.length > 0 || notices.some(Boolean)) ? null : problemLine(model);
   const lines = [problem, ...notices].filter(Boolean);
   const headline = byId('headline');
   // An unchanged headline keeps the focus on its link, and is not announced again.

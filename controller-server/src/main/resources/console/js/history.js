@@ -26,10 +26,10 @@ function periodsOf(events, group) {
   return periods.filter((period) => period.master !== null || period.set.length > 0 || period.from !== null).slice(-MAX_PERIODS);
 }
 
-/** Long ones are wider, but short ones can be seen, too. */
+/** Proportional to the duration. The grid gives short periods, and those of unknown length, a minimum width. */
 function widthOf(period, next) {
   const end = next?.from ?? Date.now();
-  return period.from ? 1 + Math.log2(1 + Math.max(0, end - period.from) / 60_000) : 1;
+  return period.from ? Math.max(1, (end - period.from) / 1000) : 1;
 }
 
 function roleIn(period, id) {
@@ -63,7 +63,7 @@ export function historyOf(events, group) {
           element('span', { class: 'unseen' }, says));
       })))),
     element('tfoot', {}, element('tr', {}, when)));
-  band.style.gridTemplateColumns = `auto ${periods.map((period, i) => `minmax(14px, ${widthOf(period, periods[i + 1])}fr)`).join(' ')}`;
+  band.style.gridTemplateColumns = `auto ${periods.map((period, i) => `minmax(16px, ${widthOf(period, periods[i + 1])}fr)`).join(' ')}`;
   const legend = element('ul', { class: 'legend', 'aria-label': text('page.legend') },
     ...Object.entries(ROLES).map(([role, label]) => element('li', {}, element('span', { class: `role ${role}` }), text(label))));
   return element('div', {}, element('h3', {}, text('history.title')), band, legend);

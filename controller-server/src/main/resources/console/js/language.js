@@ -9,7 +9,10 @@ const ATTRIBUTES = ['title', 'placeholder', 'aria-label'];
 
 let language = 'en';
 
-const fill = (pattern, values) => pattern
+/** The part of a table that is for the language of the page. */
+export const inLanguage = (table) => table[language];
+
+export const fill = (pattern, values) => pattern
   .replace(/\{(\w+):(\w+)\/(\w+)\}/g, (hole, name, singular, plural) => (`${values[name]}` === '1' ? singular : plural))
   .replace(/\{(\w+)\}/g, (hole, name) => values[name]);
 

@@ -1,5 +1,4 @@
 import { byId } from './dom.js';
-import { SIGNED_OUT } from './feed.js';
 import { time } from './format.js';
 import { text } from './language.js';
 
@@ -25,11 +24,6 @@ function write() {
   document.body.classList.toggle('old', !comes);
   const stale = byId('stale');
   stale.hidden = comes;
-  if (heardAt === SIGNED_OUT) {
-    link.textContent = text('link.signed-out');
-    stale.textContent = text('link.sign-in');
-    return;
-  }
   stale.textContent = comes ? '' : heardAt === 0
     ? text('link.never')
     : text('link.since', { time: time(heardAt) });

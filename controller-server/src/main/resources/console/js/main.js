@@ -60,6 +60,7 @@ function showView() {
   if (at?.view !== 'group') detail.close();
   if (onMap) machines.open(at.view, at.names[0]);
   if (at?.view === 'group') detail.open(at.names.reverse().join('\n'));
+  showHeadline(model, detail.key);
   showTitle();
 }
 
@@ -70,7 +71,6 @@ function focusSearch() {
 
 function showAll() {
   showNodes(model.nodes);
-  showHeadline(model);
   groups.redraw();
   timeline.load(model.history);
   charts.draw(model.samples);
@@ -83,15 +83,15 @@ model.addEventListener('loaded', showAll);
 model.addEventListener('loaded', search, { once: true });
 model.addEventListener('groups', (event) => {
   showTitle();
-  showHeadline(model);
+  showHeadline(model, detail.key);
   groups.refreshAfter(event.detail);
   detail.refreshAfter(event.detail);
   machines.refresh();
 });
-model.addEventListener('problems', () => showHeadline(model));
+model.addEventListener('problems', () => showHeadline(model, detail.key));
 model.addEventListener('nodes', () => {
   showNodes(model.nodes);
-  showHeadline(model);
+  showHeadline(model, detail.key);
   detail.show();
 });
 model.addEventListener('history', (event) => timeline.add(event.detail));
@@ -126,5 +126,5 @@ followAddress(() => {
   search();
   showView();
 });
-new Feed(model, showLink).start();
+new Feed(model, showLink, () => session.require()).start();
 session.start().catch(() => {});

@@ -1,5 +1,5 @@
 import { get, post, remove } from './api.js';
-import { ask } from './dialog.js';
+import { ask, formOf } from './dialog.js';
 import { byId, element } from './dom.js';
 import { text } from './language.js';
 
@@ -8,11 +8,13 @@ const PATH = '/api/v1/session';
 /** Signing in and out. Where nobody can sign in there is nothing to be seen of it. */
 export class Session {
   #place = byId('session');
+  #entrance = byId('entrance');
   #model;
   #onChange;
   #signedIn = false;
   #operator = false;
   #names = false;
+  #possible = false;
 
   /** @param onChange runs when somebody has signed in or out */
   constructor(model, onChange) {
@@ -28,13 +30,30 @@ export class Session {
   async start() {
     const { told } = await get(PATH);
     this.#names = told.names;
+    this.#possible = told.possible;
     this.#take(told);
     if (told.possible) this.#show();
   }
 
-  /** Draws its button anew, for another language. */
+  /** Replaces the page with the sign-in form. After a session has ended, a reload first clears what it showed. */
+  async require() {
+    if (this.#model.nodes) {
+      window.location.reload();
+      return;
+    }
+    await this.start();
+    document.body.className = 'signed-out';
+    this.#entrance.hidden = false;
+    this.redraw();
+    this.#entrance.querySelector('input')?.focus();
+  }
+
+  /** Draws its button and its form anew, for another language. */
   redraw() {
     if (this.#place.hasChildNodes()) this.#show();
+    if (this.#entrance.hidden) return;
+    this.#entrance.replaceChildren(element('section', {},
+      this.#possible ? this.#signIn(formOf, text('session.required')) : text('session.certificate')));
   }
 
   #take({ signedIn, operator }) {
@@ -51,11 +70,12 @@ export class Session {
   #show() {
     this.#place.replaceChildren(this.#signedIn
       ? element('button', { type: 'button', id: 'sign-out', onclick: () => this.#signOut() }, text('session.sign-out'))
-      : element('button', { type: 'button', id: 'sign-in', onclick: () => this.#signIn() }, text('session.sign-in')));
+      : element('button', { type: 'button', id: 'sign-in', onclick: () => this.#signIn(ask, text('session.why')) }, text('session.sign-in')));
     this.#onChange();
   }
 
-  #signIn() {
+  /** @param present makes the form, in the page or in a dialog */
+  #signIn(present, why) {
     const name = element('input', {
       type: 'text', id: 'name', name: 'username', autocomplete: 'username', 'aria-label': text('session.name'), placeholder: text('session.name'),
     });
@@ -65,7 +85,7 @@ export class Session {
     });
     const fields = this.#names ? [name, password] : [password];
     const back = () => this.#place.querySelector('button');
-    ask({ title: text('session.sign-in'), texts: [text('session.why')], label: text('session.sign-in'), fields, back }, async () => {
+    return present({ title: text('session.sign-in'), texts: [why], label: text('session.sign-in'), fields, back }, async () => {
       const { ok, told } = await post(PATH, { name: name.value, password: password.value });
       password.value = '';
       this.#take(ok ? told : {});

@@ -25,8 +25,6 @@ export const TEXTS = {
 
   "link.live": { "en": "live", "zh": "实时" },
   "link.none": { "en": "disconnected", "zh": "连接中断" },
-  "link.signed-out": { "en": "signed out", "zh": "未登录" },
-  "link.sign-in": { "en": "Sign in to see this cluster.", "zh": "登录后才能查看该集群。" },
   "link.never": { "en": "This controller is not responding.", "zh": "该 Controller 无响应。" },
   "link.since": {
     "en": "No connection since {time}. The page shows the last known state, which may be out of date.",
@@ -270,7 +268,7 @@ export const TEXTS = {
   "events.undrained": { "en": "{what} undrained", "zh": "{what} 已取消排空" },
   "events.members": { "en": "controllers: {what}", "zh": "Controller 成员：{what}" },
   "events.controller": { "en": "controller {id}", "zh": "Controller {id}" },
-  "events.asked": { "en": "{controller} received a request: {what}", "zh": "{controller} 收到请求：{what}" },
+  "events.asked": { "en": "{controller} served a request: {what}", "zh": "{controller} 已处理请求：{what}" },
   "events.unclean": { "en": "UNCLEAN: messages may be lost.", "zh": "UNCLEAN：可能丢失消息。" },
   "events.at": { "en": "{cause} from {address}", "zh": "{cause}，来自 {address}" },
   "events.detection": { "en": "detection {time}", "zh": "发现故障 {time}" },
@@ -293,6 +291,11 @@ export const TEXTS = {
   "session.sign-out": { "en": "Sign out", "zh": "退出登录" },
   "session.name": { "en": "User name", "zh": "用户名" },
   "session.password": { "en": "Password", "zh": "密码" },
+  "session.required": { "en": "Sign in to see this cluster.", "zh": "登录后才能查看该集群。" },
+  "session.certificate": {
+    "en": "This cluster has no users who can sign in. Open the console with a client certificate that has the reader role.",
+    "zh": "该集群没有可登录的用户。请使用具有 reader 角色的客户端证书打开控制台。"
+  },
   "session.why": { "en": "Sign in to perform actions in the console.", "zh": "登录后可在本页面执行操作。" },
 
   "actions.done": { "en": "Done: {what}.", "zh": "已完成：{what}。" },

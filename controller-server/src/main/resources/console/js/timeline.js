@@ -2,6 +2,7 @@ import { groupLink } from './address.js';
 import { element } from './dom.js';
 import { set, time, timing } from './format.js';
 import { causeOf, text } from './language.js';
+import { translate } from './translate.js';
 
 const MAX_SHOWN = 200;
 const TIMINGS = { detectionMs: 'events.detection', durationMs: 'events.election', writesPausedMs: 'events.write-pause' };
@@ -54,7 +55,7 @@ function told(event) {
 }
 
 function item(event, namesGroups) {
-  const [what, tone] = told(event);
+  const [what, tone] = told({ ...event, what: translate(event.what ?? '') });
   const plain = causeOf(event);
   const cause = event.askedBy ? text('events.at', { cause: plain, address: event.askedBy }) : plain;
   const why = event.unclean ? `${text('events.unclean')} ${cause}` : cause;

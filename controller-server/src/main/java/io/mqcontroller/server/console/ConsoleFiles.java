@@ -42,13 +42,16 @@ final class ConsoleFiles {
             "js/machines.js",
             "js/model.js",
             "js/nodes.js",
+            "js/phrases.js",
             "js/places.js",
             "js/problems.js",
             "js/said.js",
             "js/session.js",
+            "js/settings.js",
             "js/texts.js",
             "js/theme.js",
             "js/timeline.js",
+            "js/translate.js",
             "uplot/uPlot.esm.js",
             "uplot/uPlot.min.css");
 

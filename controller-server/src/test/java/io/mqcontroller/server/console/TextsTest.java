@@ -2,16 +2,20 @@ package io.mqcontroller.server.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.reports.ExplainedProblem;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Survival;
+import io.mqcontroller.controller.state.Truncation;
 import io.mqcontroller.raft.node.MemberState;
 import io.mqcontroller.server.http.Health;
 import java.io.IOException;
@@ -19,11 +23,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,6 +85,56 @@ class TextsTest {
     }
 
     @Test
+    void aPhraseKeepsItsValuesInEachLanguage() throws IOException {
+        table("js/phrases.js")
+                .values()
+                .forEach(phrases ->
+                        phrases.forEach((template, wording) -> assertEquals(holesOf(template), holesOf(wording))));
+    }
+
+    /** The page recognizes these sentences by their words, so a rewording must reach its templates. */
+    @Test
+    void eachSentenceOfALossHasATemplate() throws IOException {
+        Set<String> templates = table("js/phrases.js").get("zh").keySet();
+        for (MessageLoss.State state : MessageLoss.State.values()) {
+            for (int n = 0; n < 3; n++) {
+                Optional<MessageLoss.Estimate> estimate = Optional.of(new MessageLoss.Estimate(2, n, false));
+                Truncation tail = new Truncation(
+                        "t",
+                        "",
+                        1,
+                        0,
+                        1,
+                        1,
+                        n,
+                        2048,
+                        0,
+                        0,
+                        1,
+                        1,
+                        List.of(),
+                        0,
+                        Truncation.Acknowledged.POSSIBLE,
+                        Truncation.State.OPEN,
+                        n / 2,
+                        "");
+                for (Optional<Truncation> counted : List.of(Optional.of(tail), Optional.<Truncation>empty())) {
+                    String sentence = new MessageLoss(new BrokerId(1), state, 1, estimate, counted).text();
+                    assertTrue(matches(templates, sentence), sentence);
+                }
+            }
+        }
+    }
+
+    private static boolean matches(Set<String> templates, String sentence) {
+        return templates.stream().anyMatch(template -> {
+            Matcher match = Pattern.compile(Pattern.quote(template).replaceAll("\\{(\\w+)}", "\\\\E(?<$1>.+?)\\\\Q"))
+                    .matcher(sentence);
+            return match.matches() && (!template.contains("{phrase}") || matches(templates, match.group("phrase")));
+        });
+    }
+
+    @Test
     void thePageUsesTheTextsOfTheTableAndAllOfThem() throws IOException {
         Set<String> used = new TreeSet<>(found(KEY_IN_PAGE, Files.readString(FOLDER.resolve("index.html"))));
         for (String script : scripts()) {
@@ -101,7 +157,7 @@ class TextsTest {
     /** The scripts without their comments, and without the tables of texts. */
     private static List<String> scripts() {
         return ConsoleFiles.NAMES.stream()
-                .filter(name -> name.startsWith("js/") && !name.matches("js/(texts|said)\\.js"))
+                .filter(name -> name.startsWith("js/") && !name.matches("js/(texts|said|phrases)\\.js"))
                 .map(name -> COMMENT.matcher(read(name)).replaceAll(""))
                 .toList();
     }

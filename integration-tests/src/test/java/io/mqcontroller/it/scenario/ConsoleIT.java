@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console in a real browser, with controllers that lead brokers only by name. The last test changes the leader. */
+/** The console in a real browser, with controllers that lead brokers only by name. A late test changes the leader. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {
@@ -155,7 +155,7 @@ class ConsoleIT {
             await(
                     "the timeline",
                     () -> browser.text("#events"),
-                    events -> events.contains(leader.id() + " received a request: drain machine 127.0.0.1")
+                    events -> events.contains(leader.id() + " served a request: drain machine 127.0.0.1")
                             && events.contains("operator request from 127.0.0.1:")
                             && events.contains("replica 2 drained"));
             group.broker(1).die();
@@ -197,7 +197,7 @@ class ConsoleIT {
             await(
                     "the timeline",
                     () -> browser.text("#group-events"),
-                    events -> events.contains("received a request: elect 1"));
+                    events -> events.contains("served a request: elect 1"));
             assertEquals(OptionalLong.of(1), group.view().master());
             browser.press("Escape");
         }
@@ -262,6 +262,7 @@ class ConsoleIT {
                     "the loss is closed",
                     () -> browser.text(".losses"),
                     text -> text.contains("Dismissed by an operator"));
+            awaitInChinese("比副本 1 少了至少 8.0 KiB 的消息，这些消息可能已确认", "忽略副本 1 的丢失记录");
             browser.press("Escape");
         }
     }
@@ -283,13 +284,14 @@ class ConsoleIT {
     @Order(7)
     void aPauseIsShownAndExplainsAMissingMaster() throws IOException {
         try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 2)) {
-            run("pause", group.name(), "--reason", "<b>new switch</b>");
+            run("pause", group.name(), "--for", "3d", "--reason", "<b>new \"switch\"</b>");
             String paused = "Automatic elections of " + group.name() + " are paused";
             await("the headline", () -> browser.text("#headline"), text -> text.contains(paused));
             group.broker(1).die();
             await("the row", () -> browser.text("#canvas"), rows -> rows.contains("elections are paused"));
             open(group);
-            await("the reason", () -> browser.text(".warning"), text -> text.endsWith(": <b>new switch</b>"));
+            await("the reason", () -> browser.text(".problem b"), text -> text.endsWith(": <b>new \"switch\"</b>."));
+            awaitInChinese("该组，至 ", "：<b>new \"switch\"</b>", "已处理请求：暂停自动选主");
             run("resume", group.name());
             await("the pause is gone", () -> browser.text("#headline"), text -> !text.contains(paused));
             await(
@@ -298,6 +300,68 @@ class ConsoleIT {
                     text -> text.contains("automatic elections resumed"));
             browser.press("Escape");
         }
+    }
+
+    @Test
+    @Order(7)
+    void thePageOfAPausedGroupSaysEverythingOnce() throws IOException {
+        try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 3)) {
+            run("pause", group.name());
+            group.broker(3).die();
+            open(group);
+            await(
+                    "both problems",
+                    () -> browser.text("#group"),
+                    text -> text.contains("would not fail over: automatic elections are paused until")
+                            && text.contains("replica 3 is down"));
+            String page = browser.text("#headline") + browser.text("#group");
+            for (String once : List.of("are paused", "mqctl group describe", "fail over")) {
+                assertEquals(2, page.split(once, -1).length, once + " in " + page);
+            }
+            run("resume", group.name());
+            browser.press("Escape");
+        }
+    }
+
+    private void awaitInChinese(String... parts) {
+        choose("zh");
+        try {
+            await("the events in Chinese", () -> browser.text("#group-events"), text -> Stream.of(parts)
+                    .allMatch(text::contains));
+        } finally {
+            choose("en");
+        }
+    }
+
+    @Test
+    @Order(0)
+    void replicasWithTheSameSettingsShareAColumn() {
+        assertEquals(
+                "Replicas|1, 3|2 same|1|1 warn|other|true|false",
+                browser.evaluate(
+                        """
+                        import('/console/js/settings.js').then(({ settingsOf }) => {
+                          const replicas = [1, 2, 3].map((id) => ({ id, settings: { same: 1, other: id !== 2 } }));
+                          return [...settingsOf([...replicas, { id: 4 }]).querySelectorAll('tr')]
+                            .map((row) => [...row.classList, ...[...row.cells].map((cell) => cell.textContent)].join('|')).join(' ');
+                        })"""));
+    }
+
+    @Test
+    @Order(0)
+    void theRoleHistoryIsDrawnToScale() {
+        assertEquals(
+                4L,
+                browser.evaluate(
+                        """
+                        import('/console/js/history.js').then(({ historyOf }) => {
+                          const events = [60, 20, 10].map((ago) => ({
+                            kind: 'master_changed', at: Date.now() - ago * 1000, masterBefore: null, setBefore: [], master: 1, set: [1], masterEpoch: 1 }));
+                          const band = document.body.appendChild(historyOf(events, { replicas: [] }));
+                          const [first, second] = [...band.querySelectorAll('td.role')].map((cell) => cell.offsetWidth);
+                          band.remove();
+                          return Math.round(first / second);
+                        })"""));
     }
 
     /** The simulated brokers have no agent, so the page's modules get the leader's findings directly. */
@@ -391,6 +455,40 @@ class ConsoleIT {
         }
         await("it is live again", () -> browser.text("#link"), "live"::equals);
         assertEquals("", browser.text("#stale"));
+    }
+
+    @Test
+    @Order(10)
+    void aSecuredConsoleShowsOnlyTheSignInFormUntilThereIsASession(@TempDir Path folder) {
+        try (ControllerCluster secured =
+                new ControllerCluster(ControllerKind.OURS, 1, folder, ControllerCluster.LONG_TIMEOUTS)) {
+            secured.configure("consolePasswordFile", PASSWORD_FILE.toString());
+            secured.configure("authenticationEnabled", "true");
+            secured.configure(
+                    "innerClientAuthenticationCredentials",
+                    "{\"accessKey\":\"inner\",\"secretKey\":\"only-for-tests-0123456789\"}");
+            ControllerNode node = secured.nodes().get(0);
+            secured.startAll();
+            Awaitility.await("the controller is ready").atMost(Patience.of(60)).until(secured::isReady);
+            browser.show("http://" + node.host().at(node.httpPort()) + "/");
+            signInAtTheEntrance();
+            // A restart ends every session.
+            node.process().terminate(30);
+            secured.start(node);
+            signInAtTheEntrance();
+        }
+    }
+
+    private void signInAtTheEntrance() {
+        await("the form", () -> browser.text("#entrance"), text -> text.contains("Sign in to see this cluster"));
+        assertEquals(
+                "Sign in",
+                browser.evaluate("[...document.querySelectorAll('button, #stale, #overview')]"
+                        + ".filter((part) => part.checkVisibility()).map((part) => part.innerText).join()"));
+        browser.evaluate("document.getElementById('password').focus()");
+        browser.type("only for tests");
+        browser.press("Enter");
+        await("the page is live", () -> browser.text("#link"), "live"::equals);
     }
 
     private static void await(String what, Supplier<Object> value, Predicate<String> condition) {

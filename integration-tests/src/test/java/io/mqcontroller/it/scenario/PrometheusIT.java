@@ -131,7 +131,7 @@ class PrometheusIT extends ClusterScenario {
                     () -> browser.text("[data-failure=POWER_CUT]") + browser.text(".settings"),
                     text -> text.startsWith("no ")
                             && text.contains("set flushDiskType = SYNC_FLUSH")
-                            && text.contains("flushDiskType = ASYNC_FLUSH"));
+                            && text.contains("flushDiskType\tASYNC_FLUSH"));
             browser.click("#sign-in");
             browser.type("only for tests");
             browser.click("dialog button.main");

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the manual on secured clusters with the recommended settings, under the reference application. */
 @Tag("nightly")
 @Tag("network")
+@Tag("exclusive")
 class ManualIT {
     @Test
     void thePreviousReleaseIsUpgradedAndMaintained() {

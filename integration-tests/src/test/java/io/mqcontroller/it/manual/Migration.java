@@ -142,7 +142,8 @@ final class Migration {
         String offset = steps.with("HOST", "$host").next("brokerStatus").text();
         site.await(
                 WORKSTATION,
-                "for host in " + String.join(" ", masterLast) + "; do " + offset + "; done | uniq | wc -l",
+                "for host in " + String.join(" ", masterLast) + "; do until " + offset
+                        + "; do sleep 1; done; done | uniq | wc -l",
                 "^1$");
         steps.next("stop").runOn(masterLast);
         steps.next("sed").runOn(masterLast);

@@ -18,6 +18,7 @@ export const SAID = {
     "FAILURE_POWER_CUT": "A power cut",
     "FAILURE_LOST_DISK": "A lost disk",
     "FAILURE_LOST_MACHINE": "A lost machine",
+    "FAILURE_LOST_ZONE": "A lost zone, with writes resuming",
 
     "CAUSE_FIRST": "first election",
     "CAUSE_MASTER_DEAD": "master down",
@@ -131,6 +132,7 @@ export const SAID = {
     "FAILURE_POWER_CUT": "断电",
     "FAILURE_LOST_DISK": "磁盘损毁",
     "FAILURE_LOST_MACHINE": "机器损毁",
+    "FAILURE_LOST_ZONE": "可用区故障（且自动恢复写入）",
     "OBSTACLE_NO_MASTER": "该组没有存活的 Master。",
     "OBSTACLE_NOT_REPORTED": "有 Broker 未上报配置。",
     "OBSTACLE_ASYNC_REPLICATION": "Master 在 Slave 收到消息之前就会确认。",
@@ -140,6 +142,12 @@ export const SAID = {
     "OBSTACLE_UNCLEAN_ELECTIONS": "未同步的副本也可能当选。",
     "OBSTACLE_NO_SLAVE_IN_SYNC": "没有存活且已同步的 Slave。",
     "OBSTACLE_SAME_HOST": "所有同步副本都在同一台机器上。",
+    "OBSTACLE_ZONE_UNKNOWN": "有副本的 brokerZone 未知。",
+    "OBSTACLE_SAME_ZONE": "所有同步副本都在同一个可用区。",
+    "OBSTACLE_MINIMUM_IN_ONE_ZONE": "minInSyncReplicas 允许 SyncStateSet 收缩到单个可用区。",
+    "OBSTACLE_MINIMUM_NEEDS_ZONE": "剩余副本将少于 minInSyncReplicas，写入会停止。",
+    "OBSTACLE_CONTROLLER_ZONE_UNKNOWN": "controllerZones 未列出所有有投票权的 Controller。",
+    "OBSTACLE_MAJORITY_NEEDS_ZONE": "Controller 将失去多数派，无法进行主从切换。",
 
     "CAUSE_FIRST": "首次选主",
     "CAUSE_MASTER_DEAD": "Master 失联",

@@ -12,12 +12,14 @@ import java.util.SortedMap;
  * @param masterAlive whether it is alive just now
  * @param alive whether each replica is alive just now
  * @param haAddresses from which slaves copy the logs of replicas, where known
+ * @param zones of the replicas, where known
  */
 public record RoleView(
         BrokerGroup group,
         boolean masterAlive,
         SortedMap<BrokerId, Boolean> alive,
-        SortedMap<BrokerId, String> haAddresses) {
+        SortedMap<BrokerId, String> haAddresses,
+        SortedMap<BrokerId, String> zones) {
     public RoleView {
         Objects.requireNonNull(group, "group");
     }

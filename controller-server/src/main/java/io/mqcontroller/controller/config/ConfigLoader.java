@@ -9,6 +9,7 @@ import io.mqcontroller.raft.transport.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -375,6 +376,7 @@ public final class ConfigLoader {
                 values.get(Settings.INITIAL_STATE).equals("existing"),
                 members,
                 values.get(Settings.ADVERTISED),
+                values.find(Settings.ZONES).orElse(Collections.emptySortedMap()),
                 values.get(Settings.STORE),
                 new ControllerConfig.Network(
                         host,

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param joins whether a member with an empty store waits to be added to a running cluster
  * @param members all controllers at the first start and where they listen, {@code self} included
  * @param advertised where brokers and tools reach them: the same ids
+ * @param zones {@code controllerZones}, by id
  * @param network listening for peers, brokers and tools
  * @param http listening for metrics and probes
  * @param raft timing
@@ -39,6 +40,7 @@ public record ControllerConfig(
         boolean joins,
         SortedMap<NodeId, HostPort> members,
         SortedMap<NodeId, HostPort> advertised,
+        SortedMap<String, String> zones,
         Path store,
         Network network,
         Http http,

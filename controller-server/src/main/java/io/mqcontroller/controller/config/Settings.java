@@ -70,6 +70,12 @@ final class Settings {
             "",
             "Addresses at which brokers and mqadmin reach the controllers, the same on all controllers. Default:"
                     + " controllerDLegerPeers.");
+    static final Setting<SortedMap<String, String>> ZONES = fixed(
+            "controllerZones",
+            ValueType.zones(),
+            "",
+            "The zone of each controller, the same on all controllers."
+                    + " It is used only to report whether groups survive a lost zone.");
     static final Setting<String> BIND = fixed(
             "bindAddress",
             ValueType.text("an address of this machine", "\\S{1,255}"),
@@ -204,6 +210,7 @@ final class Settings {
             UNCLEAN,
             NOTIFY,
             ADVERTISED,
+            ZONES,
             BIND,
             IDLE_SECONDS,
             MAX_CONNECTIONS,

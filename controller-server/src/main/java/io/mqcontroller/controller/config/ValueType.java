@@ -86,6 +86,23 @@ interface ValueType<T> {
         return of("id-host:port, separated by semicolons", ValueType::parsePeers);
     }
 
+    /** {@code id:zone;id:zone}. The ids need not be members, because members change. */
+    static ValueType<SortedMap<String, String>> zones() {
+        return of("id:zone, separated by semicolons", text -> {
+            SortedMap<String, String> zones = new TreeMap<>();
+            for (String part : names().parse(text)) {
+                if (!part.matches("[^:\\s]+:[\\w.-]{1,64}")) {
+                    throw new IllegalArgumentException("\"" + part + "\" must be id:zone, such as n0:zone-a");
+                }
+                String[] sides = part.split(":", 2);
+                if (zones.put(sides[0], sides[1]) != null) {
+                    throw new IllegalArgumentException("id " + sides[0] + " is given twice");
+                }
+            }
+            return Collections.unmodifiableSortedMap(zones);
+        });
+    }
+
     /** Names, separated by semicolons; may be empty. */
     static ValueType<List<String>> names() {
         return of("key names, separated by semicolons", text -> {

@@ -9,8 +9,11 @@ import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.controller.state.Survival.Failure;
 import io.mqcontroller.controller.state.Survival.Obstacle;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -22,21 +25,32 @@ public final class SurvivalRules {
     private final LivenessView live;
     private final Function<BrokerId, Optional<Durability>> settings;
     private final boolean uncleanElections;
+    private final SortedMap<BrokerId, String> zones;
+    private final Optional<Obstacle> ofControllers;
 
+    /**
+     * @param zones of the replicas, where known
+     * @param ofControllers see {@link ControllerZones#obstacle}
+     */
     public SurvivalRules(
             BrokerGroup group,
             LivenessView live,
             Function<BrokerId, Optional<Durability>> settings,
-            boolean uncleanElections) {
+            boolean uncleanElections,
+            SortedMap<BrokerId, String> zones,
+            Optional<Obstacle> ofControllers) {
         this.group = group;
         this.live = live;
         this.settings = settings;
         this.uncleanElections = uncleanElections;
+        this.zones = zones;
+        this.ofControllers = ofControllers;
     }
 
-    /** One verdict for each kind of failure. */
+    /** One verdict for each kind of failure. A group without zones gets none for a lost zone. */
     public List<Survival> verdicts() {
         return Stream.of(Failure.values())
+                .filter(failure -> failure != Failure.LOST_ZONE || !zones.isEmpty())
                 .map(failure -> new Survival(
                         failure, live.isMasterAlive(group) ? obstacles(failure) : List.of(Obstacle.NO_MASTER)))
                 .toList();
@@ -48,7 +62,7 @@ public final class SurvivalRules {
                 .filter(id -> !group.isMaster(id) && live.isAlive(id) && new Candidates(group, live).isClean(id))
                 .map(group.replicas()::get)
                 .toList();
-        boolean losesStore = failure == Failure.LOST_DISK || failure == Failure.LOST_MACHINE;
+        boolean losesStore = failure != Failure.CRASH && failure != Failure.POWER_CUT;
         SortedSet<Obstacle> found = new TreeSet<>();
         Optional<Durability> ofMaster = settings.apply(master.id());
         if (ofMaster.isEmpty()) {
@@ -56,9 +70,7 @@ public final class SurvivalRules {
         } else if (!ofMaster.get().allAck() && (losesStore || group.replicas().size() > 1)) {
             found.add(ackObstacle(ofMaster.get().inSyncReplicas()));
         }
-        boolean hasOutsider = group.replicas().keySet().stream()
-                .anyMatch(
-                        id -> !group.syncStateSet().contains(id) && live.of(id).fitness() != Fitness.LEARNER);
+        boolean hasOutsider = !group.syncStateSet().members().containsAll(nonLearners());
         if (uncleanElections && hasOutsider && (slaves.isEmpty() || failure == Failure.POWER_CUT)) {
             found.add(Obstacle.UNCLEAN_ELECTIONS);
         }
@@ -69,8 +81,58 @@ public final class SurvivalRules {
         } else if (failure == Failure.LOST_MACHINE
                 && slaves.stream().allMatch(slave -> slave.host().equalsIgnoreCase(master.host()))) {
             found.add(Obstacle.SAME_HOST);
+        } else if (failure == Failure.LOST_ZONE) {
+            found.addAll(zoneObstacles(master, slaves));
+            ofControllers.ifPresent(found::add);
         }
         return List.copyOf(found);
+    }
+
+    private List<Obstacle> zoneObstacles(Replica master, List<Replica> slaves) {
+        List<BrokerId> all = nonLearners();
+        if (!zones.keySet().containsAll(all)) {
+            return List.of(Obstacle.ZONE_UNKNOWN);
+        }
+        List<BrokerId> inSync = Stream.concat(Stream.of(master), slaves.stream())
+                .map(Replica::id)
+                .toList();
+        if (largestZoneOf(inSync) == inSync.size()) {
+            return List.of(Obstacle.SAME_ZONE);
+        }
+        List<Obstacle> found = new ArrayList<>();
+        // Any of them can be the next master, with its own minimum.
+        for (BrokerId id : inSync) {
+            Optional<Integer> minimum = settings.apply(id).map(Durability::minInSyncReplicas);
+            if (minimum.isEmpty()) {
+                found.add(Obstacle.NOT_REPORTED);
+                continue;
+            }
+            if (minimum.get() <= largestZoneOf(all)) {
+                found.add(Obstacle.MINIMUM_IN_ONE_ZONE);
+            }
+            if (minimum.get() > inSync.size() - largestZoneOf(inSync)) {
+                found.add(Obstacle.MINIMUM_NEEDS_ZONE);
+            }
+        }
+        return found;
+    }
+
+    private List<BrokerId> nonLearners() {
+        return group.replicas().keySet().stream()
+                .filter(id -> live.of(id).fitness() != Fitness.LEARNER)
+                .toList();
+    }
+
+    private int largestZoneOf(List<BrokerId> replicas) {
+        return largestZone(replicas.stream().map(zones::get).toList());
+    }
+
+    /** How often the most frequent zone occurs. */
+    static int largestZone(List<String> zones) {
+        return zones.stream()
+                .mapToInt(zone -> Collections.frequency(zones, zone))
+                .max()
+                .orElse(0);
     }
 
     /** Without all-ack any connected replica counts as a copy, even a learner, and another one may be elected. */

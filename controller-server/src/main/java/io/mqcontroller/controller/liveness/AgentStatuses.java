@@ -81,7 +81,6 @@ public final class AgentStatuses {
     }
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
-    private final Map<ReplicaKey, String> zonesOfDead = new HashMap<>();
 
     /** Takes a heartbeat in; returns how often the agent has fenced its broker since the one before. */
     public long take(ReplicaKey key, AgentHeartbeat heartbeat) {
@@ -90,7 +89,6 @@ public final class AgentStatuses {
         if (said == null) {
             said = new Said();
             agents.put(key, said);
-            zonesOfDead.remove(key);
             said.take(heartbeat);
             return 0;
         }
@@ -148,12 +146,6 @@ public final class AgentStatuses {
                         .findFirst();
     }
 
-    /** The zone that the replica's agent reported last, also if it has died since; or "". */
-    public String zoneOf(ReplicaKey key) {
-        Said said = agents.get(key);
-        return said == null ? zonesOfDead.getOrDefault(key, "") : said.zone;
-    }
-
     /** For how long the replica's process had been registered at its newest heartbeat; 0: not known. */
     public long registeredMs(ReplicaKey key) {
         Said said = agents.get(key);
@@ -163,11 +155,9 @@ public final class AgentStatuses {
     /** Forgets a replica that was removed. */
     public void forget(ReplicaKey key) {
         agents.remove(key);
-        zonesOfDead.remove(key);
     }
 
     public void clear() {
-        zonesOfDead.clear();
         agents.clear();
     }
 
@@ -177,14 +167,7 @@ public final class AgentStatuses {
      * @param slaves of all groups
      */
     public AgentsView view(ReplicaLiveness liveness, List<SlaveView> slaves) {
-        agents.entrySet().removeIf(agent -> {
-            boolean dead =
-                    !liveness.isAlive(agent.getKey().group(), agent.getKey().id());
-            if (dead && !agent.getValue().zone.isEmpty()) {
-                zonesOfDead.put(agent.getKey(), agent.getValue().zone);
-            }
-            return dead;
-        });
+        agents.keySet().removeIf(key -> !liveness.isAlive(key.group(), key.id()));
         int[] roles = new int[AgentRole.values().length];
         long shortestLeaseMs = -1;
         List<LogView> alarmingLogs = new ArrayList<>();

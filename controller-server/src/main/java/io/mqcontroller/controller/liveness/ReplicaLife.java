@@ -22,6 +22,7 @@ final class ReplicaLife {
     long timeoutMs;
     Fitness fitness = Fitness.FIT;
     String haAddress = "";
+    String zone = "";
     Candidacy candidacy = Candidacy.UNKNOWN;
 
     /** Until when an election waits for other members, if this replica may have lost the end of its log. */

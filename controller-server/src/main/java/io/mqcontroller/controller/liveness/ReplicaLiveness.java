@@ -141,6 +141,29 @@ public final class ReplicaLiveness {
         findOrCreate(key).haAddress = haAddress;
     }
 
+    /** The zone that the replica's agent reported last, also if it has died since; or "". */
+    public String zoneOf(ReplicaKey key) {
+        ReplicaLife life = find(key.group(), key.id());
+        return life == null ? "" : life.zone;
+    }
+
+    public void setZone(ReplicaKey key, String zone) {
+        ReplicaLife life = findOrCreate(key);
+        life.zone = life.zone.equals(zone) ? life.zone : zone;
+    }
+
+    /** The zones of the group's replicas, where known. */
+    public SortedMap<BrokerId, String> zonesOf(BrokerGroup group) {
+        SortedMap<BrokerId, String> zones = new TreeMap<>();
+        for (BrokerId id : group.replicas().keySet()) {
+            ReplicaLife life = find(group.key(), id);
+            if (life != null && !life.zone.isEmpty()) {
+                zones.put(id, life.zone);
+            }
+        }
+        return zones;
+    }
+
     /** The replica's newest connection to this member, if it is open. */
     public OptionalLong connectionOf(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());

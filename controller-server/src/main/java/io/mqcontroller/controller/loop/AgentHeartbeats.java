@@ -169,7 +169,9 @@ final class AgentHeartbeats {
         }
         leases.onRegisteredFor(key, heartbeat.id(), heartbeat.registeredMs());
         noteMissedMaster(heartbeat, group.get());
-        observer.onAgentHeartbeat(statuses.take(new ReplicaKey(key, heartbeat.id()), heartbeat));
+        ReplicaKey replica = new ReplicaKey(key, heartbeat.id());
+        liveness.setZone(replica, heartbeat.status().zone());
+        observer.onAgentHeartbeat(statuses.take(replica, heartbeat));
         return Optional.empty();
     }
 

@@ -204,7 +204,17 @@ public final class ControllerCore {
                         corrections,
                         observer),
                 new EndedBrokers(clock, log, liveness, elections, leases, observer),
-                new GroupInspection(clock, liveness, elections, leases, agents, assessor, logs, lags, problems),
+                new GroupInspection(
+                        clock,
+                        liveness,
+                        elections,
+                        leases,
+                        agents,
+                        assessor,
+                        logs,
+                        lags,
+                        problems,
+                        () -> settings.zones().obstacle(consensus.voters())),
                 logOrders,
                 identities,
                 observer);
@@ -343,10 +353,9 @@ public final class ControllerCore {
         } else if (event instanceof ControllerEvent.StateAt wanted) {
             wanted.answer().accept(recentStates.upTo(wanted.index()));
         } else if (event instanceof ControllerEvent.OverviewWanted wanted) {
-            wanted.answer().accept(new GroupReporter(log, liveness, lags, agents, assessor, clock).overview());
+            wanted.answer().accept(new GroupReporter(log, liveness, lags, assessor, clock).overview());
         } else if (event instanceof ControllerEvent.LivesWanted wanted) {
-            wanted.answer()
-                    .accept(new GroupReporter(log, liveness, lags, agents, assessor, clock).livesOf(wanted.groups()));
+            wanted.answer().accept(new GroupReporter(log, liveness, lags, assessor, clock).livesOf(wanted.groups()));
         } else if (event instanceof ControllerEvent.Restore restore) {
             onRestore(restore);
         } else {

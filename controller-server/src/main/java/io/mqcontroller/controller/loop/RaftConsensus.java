@@ -4,6 +4,7 @@ import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.node.RaftNode;
+import java.util.List;
 
 /**
  * Connects the controller loop to its {@link RaftNode}, which is created after the loop because it needs the loop's
@@ -37,6 +38,13 @@ final class RaftConsensus implements Consensus {
     @Override
     public void read(long read) {
         node.read(result -> mailbox.put(new ControllerEvent.ReadSettled(read, result)));
+    }
+
+    @Override
+    public List<String> voters() {
+        return node.status().configuration().voters().stream()
+                .map(NodeId::value)
+                .toList();
     }
 
     @Override

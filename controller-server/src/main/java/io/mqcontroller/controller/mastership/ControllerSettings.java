@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.decide.ControllerZones;
 import io.mqcontroller.controller.liveness.LivenessSettings;
 import java.util.Objects;
 
@@ -38,7 +39,8 @@ public record ControllerSettings(
         long heartbeatWaitMs,
         long settleIntervalMs,
         long preferredMasterHoldMs,
-        long stallMs) {
+        long stallMs,
+        ControllerZones zones) {
     public static final ControllerSettings DEFAULT = new ControllerSettings(
             LivenessSettings.DEFAULT,
             LeaseSettings.DEFAULT,
@@ -53,7 +55,8 @@ public record ControllerSettings(
             500,
             2_000,
             0,
-            1_000);
+            1_000,
+            ControllerZones.UNKNOWN);
 
     public ControllerSettings {
         Objects.requireNonNull(liveness, "liveness");
@@ -61,23 +64,31 @@ public record ControllerSettings(
     }
 
     public ControllerSettings withLiveness(LivenessSettings other) {
-        return with(other, lease, preferredMasterHoldMs, firstElectionWaitForOldLogMs);
+        return with(other, lease, preferredMasterHoldMs, firstElectionWaitForOldLogMs, zones);
     }
 
     public ControllerSettings withLease(LeaseSettings other) {
-        return with(liveness, other, preferredMasterHoldMs, firstElectionWaitForOldLogMs);
+        return with(liveness, other, preferredMasterHoldMs, firstElectionWaitForOldLogMs, zones);
     }
 
     public ControllerSettings withPreferredMasterHoldMs(long other) {
-        return with(liveness, lease, other, firstElectionWaitForOldLogMs);
+        return with(liveness, lease, other, firstElectionWaitForOldLogMs, zones);
     }
 
     public ControllerSettings withFirstElectionWaitForOldLogMs(long other) {
-        return with(liveness, lease, preferredMasterHoldMs, other);
+        return with(liveness, lease, preferredMasterHoldMs, other, zones);
+    }
+
+    public ControllerSettings withZones(ControllerZones other) {
+        return with(liveness, lease, preferredMasterHoldMs, firstElectionWaitForOldLogMs, other);
     }
 
     private ControllerSettings with(
-            LivenessSettings otherLiveness, LeaseSettings otherLease, long otherHoldMs, long otherWaitMs) {
+            LivenessSettings otherLiveness,
+            LeaseSettings otherLease,
+            long otherHoldMs,
+            long otherWaitMs,
+            ControllerZones otherZones) {
         return new ControllerSettings(
                 otherLiveness,
                 otherLease,
@@ -92,6 +103,7 @@ public record ControllerSettings(
                 heartbeatWaitMs,
                 settleIntervalMs,
                 otherHoldMs,
-                stallMs);
+                stallMs,
+                otherZones);
     }
 }

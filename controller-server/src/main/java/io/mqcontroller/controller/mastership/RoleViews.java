@@ -24,6 +24,6 @@ public final class RoleViews {
         }
         boolean masterAlive =
                 group.master().isPresent() && alive.getOrDefault(group.master().get(), false);
-        return new RoleView(group, masterAlive, alive, haAddresses);
+        return new RoleView(group, masterAlive, alive, haAddresses, liveness.zonesOf(group));
     }
 }

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.replication;
 
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.NodeId;
+import java.util.List;
 
 /**
  * Raft as the controller uses it. Results come back as events of the loop ({@code ControllerEvent}), in Raft's order;
@@ -9,6 +10,9 @@ import io.mqcontroller.raft.core.NodeId;
  */
 public interface Consensus {
     NodeId self();
+
+    /** The ids of the voting members. */
+    List<String> voters();
 
     /**
      * Proposes a command. Answered by {@code ControllerEvent.ProposalSettled}, after {@code ControllerEvent.Committed}

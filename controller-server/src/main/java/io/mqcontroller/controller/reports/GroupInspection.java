@@ -31,9 +31,11 @@ import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Survival;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reports details of groups to operators, and what keeps replicas from being master or in sync. */
 public final class GroupInspection {
@@ -48,6 +50,7 @@ public final class GroupInspection {
     private final LogContradictions logs;
     private final SlaveLags lags;
     private final GroupProblemFinder problems;
+    private final Supplier<Optional<Survival.Obstacle>> controllerPlacement;
 
     public GroupInspection(
             LoopClock clock,
@@ -58,7 +61,8 @@ public final class GroupInspection {
             GroupAssessor assessor,
             LogContradictions logs,
             SlaveLags lags,
-            GroupProblemFinder problems) {
+            GroupProblemFinder problems,
+            Supplier<Optional<Survival.Obstacle>> controllerPlacement) {
         this.clock = clock;
         this.liveness = liveness;
         this.elections = elections;
@@ -68,6 +72,7 @@ public final class GroupInspection {
         this.logs = logs;
         this.lags = lags;
         this.problems = problems;
+        this.controllerPlacement = controllerPlacement;
     }
 
     public GroupDetails.Page page(ClusterMetadata state, GroupQuery query) {
@@ -189,7 +194,7 @@ public final class GroupInspection {
                     problems.copiesOf(key),
                     agents.unfit(key),
                     assessment.lacksBacklog(id),
-                    agents.zoneOf(key),
+                    liveness.zoneOf(key),
                     live.isAlive(id) && agents.registeredMs(key) > 0
                             ? agents.registeredMs(key) + live.of(id).silentMs()
                             : 0));
@@ -203,7 +208,12 @@ public final class GroupInspection {
                 problems.find(group, clock.nowMs()),
                 state.pauseOf(group),
                 new SurvivalRules(
-                                group, live, id -> durabilityOf(group, id), elections.policy() instanceof UncleanPolicy)
+                                group,
+                                live,
+                                id -> durabilityOf(group, id),
+                                elections.policy() instanceof UncleanPolicy,
+                                liveness.zonesOf(group),
+                                controllerPlacement.get())
                         .verdicts(),
                 elections.flappingOf(group.key()),
                 Optional.of(verdicts(assessment, options)));

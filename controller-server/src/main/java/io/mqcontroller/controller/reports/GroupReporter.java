@@ -3,7 +3,6 @@ package io.mqcontroller.controller.reports;
 import io.mqcontroller.controller.api.GroupsOverview;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.GroupAssessment;
-import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
@@ -29,18 +28,12 @@ public final class GroupReporter {
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
     private final SlaveLags lags;
-    private final AgentStatuses agents;
     private final GroupAssessor assessor;
     private final LoopClock clock;
 
     public GroupReporter(
-            DecisionLog log,
-            ReplicaLiveness liveness,
-            SlaveLags lags,
-            AgentStatuses agents,
-            GroupAssessor assessor,
-            LoopClock clock) {
-        this.agents = agents;
+            DecisionLog log, ReplicaLiveness liveness, SlaveLags lags, GroupAssessor assessor, LoopClock clock) {
+
         this.assessor = assessor;
         this.log = log;
         this.liveness = liveness;
@@ -69,7 +62,7 @@ public final class GroupReporter {
             boolean alive = liveness.isAlive(group.key(), id);
             SlaveLag lag = group.isMaster(id) ? NONE : lags.of(group, id, clock.nowMs());
             boolean tellable = lag.source() != SlaveLag.Source.HEARTBEATS || lag.ms() >= LEAST_BY_HEARTBEATS_MS;
-            String zone = agents.zoneOf(new ReplicaKey(group.key(), id));
+            String zone = liveness.zoneOf(new ReplicaKey(group.key(), id));
             lives.put(
                     id,
                     new GroupsOverview.Life(

@@ -10,12 +10,14 @@ public record Survival(Failure failure, List<Obstacle> obstacles) {
         obstacles = List.copyOf(obstacles);
     }
 
-    /** Names a failure. A power cut hits all replicas, and the others hit the master. */
+    /** Names a failure. A power cut hits all replicas, a lost zone can be any zone, and the others hit the master. */
     public enum Failure {
         CRASH,
         POWER_CUT,
         LOST_DISK,
-        LOST_MACHINE
+        LOST_MACHINE,
+        /** Surviving it also means that writes resume without an operator. */
+        LOST_ZONE
     }
 
     /** Orders the verdicts from best to worst. */
@@ -43,7 +45,13 @@ public record Survival(Failure failure, List<Obstacle> obstacles) {
         UNCLEAN_ELECTIONS(
                 Verdict.NO, "a replica that is out of sync can be elected", "enableElectUncleanMaster = false"),
         NO_SLAVE_IN_SYNC(Verdict.NO, "no live slave is in sync", ""),
-        SAME_HOST(Verdict.NO, "all in-sync replicas are on one host", "");
+        SAME_HOST(Verdict.NO, "all in-sync replicas are on one host", ""),
+        ZONE_UNKNOWN(Verdict.UNKNOWN, "the brokerZone of a replica is not known", ""),
+        SAME_ZONE(Verdict.NO, "all in-sync replicas are in one zone", ""),
+        MINIMUM_IN_ONE_ZONE(Verdict.UNKNOWN, "minInSyncReplicas lets the SyncStateSet shrink into one zone", ""),
+        MINIMUM_NEEDS_ZONE(Verdict.NO, "writes would stop with fewer replicas than minInSyncReplicas", ""),
+        CONTROLLER_ZONE_UNKNOWN(Verdict.UNKNOWN, "controllerZones does not list every voting controller", ""),
+        MAJORITY_NEEDS_ZONE(Verdict.NO, "failovers would stop without a majority of the controllers", "");
 
         private final Verdict verdict;
         private final String text;

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.controller.decide.ControllerZones;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.raft.core.Configuration;
@@ -65,6 +66,7 @@ final class SettingsOf {
                         .withConnectionLossGraceMs(config.brokerConnectionLossGraceMs())
                         .withRestartWaitMs(config.restartElectionWaitMs())
                         .withMaxFlappingBackoffMs(config.maxFlappingBackoffMs()))
+                .withZones(new ControllerZones(config.zones()))
                 .withLease(new LeaseSettings(config.masterLeaseMs()))
                 .withPreferredMasterHoldMs(config.preferredMasterHoldMs())
                 .withFirstElectionWaitForOldLogMs(config.firstElectionWaitMs());

@@ -95,6 +95,7 @@ public final class AgentAnswers {
                     .setHaAddress(view.haAddresses().getOrDefault(replica.id(), ""))
                     .setAlive(view.alive().getOrDefault(replica.id(), false))
                     .setAgent(replica.agent())
+                    .setZone(view.zones().getOrDefault(replica.id(), ""))
                     .setDrained(replica.drained()));
         }
         return message.build();

@@ -265,6 +265,12 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void zonesNameEachControllerOnce() {
+        assertMistakes(ONE_OF_THREE + "controllerZones=n0:a;zone-b\n", "must be id:zone");
+        assertMistakes(ONE_OF_THREE + "controllerZones=n0:a; n0:b\n", "id n0 is given twice");
+    }
+
+    @Test
     void anAddressToListenOnIsNoAddressToDial() {
         assertMistakes(ONE_OF_THREE.replace("n1-127.0.0.1", "n1-0.0.0.0"), "is a wildcard address");
     }

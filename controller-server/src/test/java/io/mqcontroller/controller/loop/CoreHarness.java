@@ -77,7 +77,8 @@ public final class CoreHarness {
                 usual.heartbeatWaitMs(),
                 usual.settleIntervalMs(),
                 usual.preferredMasterHoldMs(),
-                usual.stallMs());
+                usual.stallMs(),
+                usual.zones());
     }
 
     /** Records the events of the observer. */

@@ -27,6 +27,7 @@ public final class FakeConsensus implements Consensus {
     int readCount;
     long term = 1;
     boolean allKnow = true;
+    List<String> voters = List.of("n0", "n1", "n2");
 
     record Proposal(long number, Bytes command) {}
 
@@ -51,6 +52,11 @@ public final class FakeConsensus implements Consensus {
     public void read(long read) {
         readCount++;
         reads.add(read);
+    }
+
+    @Override
+    public List<String> voters() {
+        return voters;
     }
 
     @Override

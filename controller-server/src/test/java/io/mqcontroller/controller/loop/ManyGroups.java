@@ -117,6 +117,11 @@ final class ManyGroups {
         }
 
         @Override
+        public List<String> voters() {
+            return List.of(self().value());
+        }
+
+        @Override
         public boolean allKnow(String capability) {
             return true;
         }

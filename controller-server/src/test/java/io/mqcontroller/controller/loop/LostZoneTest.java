@@ -1,0 +1,115 @@
+package io.mqcontroller.controller.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.BrokerRelease;
+import io.mqcontroller.controller.decide.ControllerZones;
+import io.mqcontroller.controller.decide.InSyncFirstPolicy;
+import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.mastership.ControllerSettings;
+import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.Survival;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the verdict for a lost zone. In a layout, each letter is a replica's zone, and a dash stands for none. */
+@NullMarked
+class LostZoneTest {
+    private final CoreHarness h = new CoreHarness(
+            new InSyncFirstPolicy(),
+            ControllerSettings.DEFAULT.withZones(
+                    new ControllerZones(new TreeMap<>(Map.of("n0", "a", "n1", "b", "n2", "c", "n3", "a", "n4", "b")))));
+    private final Agents agents = new Agents(h);
+
+    private List<Agent> start(String layout, int minimum) {
+        h.lead(1);
+        List<Agent> replicas = agents.group("g", layout.length());
+        Durability settings =
+                new Durability(true, true, minimum, 1, false, 72, "safe", false, false, List.of(), List.of());
+        for (int i = 0; i < replicas.size(); i++) {
+            String zone = layout.substring(i, i + 1).replace("-", "");
+            replicas.get(i).status = new AgentStatus(
+                    0,
+                    0,
+                    List.of(),
+                    zone,
+                    Optional.empty(),
+                    "",
+                    BrokerRelease.UNKNOWN,
+                    Optional.empty(),
+                    Optional.of(settings));
+            replicas.get(i).beat().value();
+        }
+        return replicas;
+    }
+
+    private String verdict() {
+        return h.details("g").survives().stream()
+                .filter(survival -> survival.failure() == Survival.Failure.LOST_ZONE)
+                .map(survival -> survival.verdict() + " " + survival.obstacles())
+                .findFirst()
+                .orElse("none");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "abc | 2 | YES []",
+                "aabbc | 3 | YES []",
+                "abc | 3 | NO [MINIMUM_NEEDS_ZONE]",
+                "aabb | 3 | NO [MINIMUM_NEEDS_ZONE]",
+                "aabb | 2 | UNKNOWN [MINIMUM_IN_ONE_ZONE]",
+                "ab | 1 | UNKNOWN [MINIMUM_IN_ONE_ZONE]",
+                "baa | 2 | NO [MINIMUM_IN_ONE_ZONE, MINIMUM_NEEDS_ZONE]",
+                "aaa | 2 | NO [SAME_ZONE]",
+                "ab- | 2 | UNKNOWN [ZONE_UNKNOWN]",
+                "--- | 2 | none"
+            })
+    void theLayoutAndTheMinimumDecide(String layout, int minimum, String expected) {
+        start(layout, minimum);
+        assertEquals(expected, verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "n0 n1 n2 n3 n4, YES []",
+        "n0 n1 n2 n3, NO [MAJORITY_NEEDS_ZONE]",
+        "n0 n3 unlisted, NO [MAJORITY_NEEDS_ZONE]",
+        "unlisted, NO [MAJORITY_NEEDS_ZONE]",
+        "n0 n1 unlisted, UNKNOWN [CONTROLLER_ZONE_UNKNOWN]"
+    })
+    void theVotersNeedAMajorityWithoutAnyZone(String voters, String expected) {
+        start("abc", 2);
+        h.raft.voters = List.of(voters.split(" "));
+        assertEquals(expected, verdict());
+    }
+
+    @Test
+    void aDeadReplicaDoesNotCountButItsMasterIsStillToldItsZone() {
+        List<Agent> replicas = start("abc", 2);
+        replicas.get(2).kill();
+        agents.pass(10_000);
+        assertEquals("NO [MINIMUM_NEEDS_ZONE]", verdict());
+        assertEquals(
+                List.of("a", "b", "c"),
+                List.copyOf(replicas.get(0).beat().value().view().zones().values()));
+    }
+
+    @Test
+    void aLearnerDoesNotCount() {
+        Agent fourth = start("abca", 2).get(3);
+        agents.inSync("g", 1, 2, 3);
+        assertEquals("UNKNOWN [MINIMUM_IN_ONE_ZONE]", verdict());
+        fourth.learner = true;
+        fourth.beat().value();
+        assertEquals("YES []", verdict());
+    }
+}

@@ -36,6 +36,7 @@ public final class ConsumerRewind {
     private final DefaultMessageStore store;
     private final LongSupplier nanos;
     private final AtomicReference<@Nullable Watch> watch = new AtomicReference<>();
+private volatile boolean hasBeenSlave;
 
     /** @param client the id of a broadcasting consumer; empty where the group shares its position */
     record Reader(String group, String client, String topic, int queue) {}
@@ -63,8 +64,9 @@ public final class ConsumerRewind {
     /** Needs complete queues, and must precede the first write. */
     public void onPromotion() {
         boolean newGroup = store.getStateMachineVersion() <= 1 && store.getMaxPhyOffset() == 0;
-        // With all-ack, consumers read only what every electable replica has.
-        if (newGroup || ((AgentStoreConfig) store.getMessageStoreConfig()).wantsAllInSync()) {
+        // With all-ack, consumers read only what every in-sync slave has. A broker that has just started may have
+// been a learner, or have lost the end of its log.
+if (newGroup || (hasBeenSlave && ((AgentStoreConfig) store.getMessageStoreConfig()).wantsAllInSync())) {
             return;
         }
         watch.set(new Watch(
@@ -81,7 +83,8 @@ public final class ConsumerRewind {
     }
 
     public void onDemotion() {
-        watch.set(null);
+        hasBeenSlave = true;
+watch.set(null);
     }
 
     /** Offsets are replicated independently of the log, and can be ahead of it. */

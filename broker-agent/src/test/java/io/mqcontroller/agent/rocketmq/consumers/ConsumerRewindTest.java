@@ -112,6 +112,7 @@ class ConsumerRewindTest extends StoreScenario {
     @ValueSource(strings = {"seek", "reset", "much later", "all-ack"})
     void aChosenPositionIsLeftAlone(String how) throws Exception {
         master.store().getMessageStoreConfig().setAllAckInSyncStateSet(how.equals("all-ack"));
+        rewind.onDemotion();
         promoteAndWrite(100);
         if (how.equals("seek")) {
             serve(RequestCode.GET_MAX_OFFSET, Map.of());
@@ -123,6 +124,14 @@ class ConsumerRewindTest extends StoreScenario {
 
         assertServed(pull(30, 0));
         assertEquals(40, commit(40));
+    }
+
+    @Test
+    void allAckIsNotTrustedInAPromotionThatFollowsTheStart() {
+        master.store().getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        broker.getConsumerOffsetManager().commitOffset("", "ahead", "t", 0, 30);
+        promoteAndWrite(100);
+        assertEquals(10, broker.getConsumerOffsetManager().queryOffset("ahead", "t", 0));
     }
 
     private void promoteAndWrite(int messages) {

@@ -119,12 +119,8 @@ public sealed interface AgentEvent {
     /** A peer could not be asked, or did not answer. */
     record PeerSilent(long question) implements AgentEvent {}
 
-    /**
-     * Answers {@link AgentAction.ProbePort}.
-     *
-     * @param refused the machine has answered that the port is closed; false: it is open, or there was no answer
-     */
-    record PortProbed(long number, boolean refused) implements AgentEvent {}
+    /** Answers {@link AgentAction.ProbePort}. */
+    record PortProbed(long number, PortState state) implements AgentEvent {}
 
     /**
      * The broker's permit to write under this masterEpoch was ended from outside while the process stood still. The controllers know, or

@@ -29,7 +29,7 @@ public sealed interface ControllerRequest {
      * @param resigns it takes no writes under {@code roleEpoch} any more, and wants to be replaced; or it
      *     declines elections after a failed promotion
      * @param registeredMs since the first registration of this process was answered
-     * @param masterGone of a slave: its master's port is closed
+     * @param masterGone of a slave: its master's port is closed or unreachable
      * @param known the newest view that the agent follows
      * @param writesBlocked of a master: its broker is fenced
      */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves
  * much sooner. It is measured against the other members, not against the master, so a slow or isolated master finds no straggler, and
- * enough members always remain.
+ * enough members always remain. A member in another zone is also measured against the best such member, so one of those remains.
  *
  * <p>A master that reaches too few slaves, although the controllers receive their heartbeats, is isolated. It evicts none of them,
  * because only a member can replace it.
@@ -34,6 +34,9 @@ final class Evictions {
     private final SortedMap<Long, SlaveWatch> watches = new TreeMap<>();
     private final SortedMap<Long, Straggling> straggling = new TreeMap<>();
 
+    /** Outlasts the views, because a new leader does not know the zone of a hung replica. */
+    private final SortedMap<Long, String> zones = new TreeMap<>();
+
     /** The slaves of the confirmed set. */
     private List<Long> members = List.of();
 
@@ -50,6 +53,11 @@ final class Evictions {
     /** Takes in the broker's report. */
     void observe(Set<Long> confirmed) {
         members = confirmed.stream().filter(id -> id != shared.brokerId).toList();
+        for (ReplicaView replica : shared.view.replicas()) {
+            if (!replica.zone().isEmpty()) {
+                zones.put(replica.brokerId(), replica.zone());
+            }
+        }
         Set<Long> absent = new TreeSet<>(watches.keySet());
         absent.addAll(members);
         for (SlaveProgress slave : shared.report.slaves()) {
@@ -83,15 +91,31 @@ final class Evictions {
             // This process was held up, so a confirmation may be waiting in a socket.
             straggling.values().forEach(Straggling::restartMeasurement);
         }
-        List<Long> offsets = members.stream()
+        long target = evictsStragglers()
+                ? CommitRule.offsetWithCopies(floor(), shared.report.maxOffset(), offsetsOf(members))
+                : CommitRule.NOTHING;
+        List<Long> remote = remoteMembers();
+        long remoteTarget = Math.min(target, offsetsOf(remote).stream().reduce(CommitRule.NOTHING, Math::max));
+        watches.forEach((id, watch) -> straggling(id)
+                .observe(watch.confirmedOffset(), remote.contains(id) ? remoteTarget : target, shared.nowMs));
+    }
+
+    private List<Long> offsetsOf(List<Long> slaves) {
+        return slaves.stream()
                 .map(this::watch)
                 .filter(watch -> watch.isConnected() && !watch.hasOtherData())
                 .map(SlaveWatch::confirmedOffset)
                 .toList();
-        long target = evictsStragglers()
-                ? CommitRule.offsetWithCopies(floor(), shared.report.maxOffset(), offsets)
-                : CommitRule.NOTHING;
-        watches.forEach((id, watch) -> straggling(id).observe(watch.confirmedOffset(), target, shared.nowMs));
+    }
+
+    private List<Long> remoteMembers() {
+        return members.stream().filter(this::isRemote).toList();
+    }
+
+    /** Whether the slave is known to be outside this master's zone. */
+    private boolean isRemote(long slave) {
+        String own = zones.get(shared.brokerId);
+        return own != null && !zones.getOrDefault(slave, own).equals(own);
     }
 
     private boolean seemsIsolatedFrom(Collection<Long> slaves) {
@@ -140,7 +164,12 @@ final class Evictions {
     boolean backsOff(long slave) {
         long replicating =
                 members.stream().filter(id -> replicates(id, limitMs)).count();
-        return straggling(slave).backsOff(shared.nowMs) && replicating + 1 >= floor();
+        return straggling(slave).backsOff(shared.nowMs) && replicating + 1 >= floor() && !replacesLastRemote(slave);
+    }
+
+    private boolean replacesLastRemote(long slave) {
+        List<Long> remote = remoteMembers();
+        return isRemote(slave) && !remote.isEmpty() && remote.stream().noneMatch(id -> replicates(id, limitMs));
     }
 
     /** Whether a member has just lost its connection, and the controllers may soon know that it has exited. */

@@ -7,10 +7,16 @@ import java.util.Objects;
  *
  * @param haAddress address from which other replicas copy its log; empty: not known
  * @param agent whether it has an agent
+ * @param zone its {@code brokerZone}; empty: none, or not known
  */
-public record ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent) {
+public record ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent, String zone) {
     public ReplicaView {
         Objects.requireNonNull(address, "address");
         Objects.requireNonNull(haAddress, "haAddress");
+        Objects.requireNonNull(zone, "zone");
+    }
+
+    public ReplicaView(long brokerId, String address, String haAddress, boolean alive, boolean agent) {
+        this(brokerId, address, haAddress, alive, agent, "");
     }
 }

@@ -198,8 +198,7 @@ final class ActionExecutor implements AgentAction.Executor {
 
     @Override
     public void probePort(AgentAction.ProbePort action) {
-        portProbe.probe(
-                action.address(), refused -> mailbox.accept(new AgentEvent.PortProbed(action.number(), refused)));
+        portProbe.probe(action.address(), state -> mailbox.accept(new AgentEvent.PortProbed(action.number(), state)));
     }
 
     @Override

@@ -324,7 +324,8 @@ public final class ControllerCodec {
                 replica.getAddress(),
                 replica.getHaAddress(),
                 replica.getAlive(),
-                replica.getAgent());
+                replica.getAgent(),
+                replica.getZone());
     }
 
     private static AckRule ackRule(io.mqcontroller.proto.controller.AckRule rule) {

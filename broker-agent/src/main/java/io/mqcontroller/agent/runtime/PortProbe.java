@@ -1,8 +1,11 @@
 package io.mqcontroller.agent.runtime;
 
+import io.mqcontroller.agent.core.PortState;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -26,22 +29,23 @@ final class PortProbe implements AutoCloseable {
     }
 
     /**
-     * @param refused told whether the machine there has refused the connection; not called while another address is
-     *     being tried
+     * @param outcome not called while another address is being tried
      */
-    void probe(String address, Consumer<Boolean> refused) {
-        thread.execute(() -> refused.accept(isRefused(address)));
+    void probe(String address, Consumer<PortState> outcome) {
+        thread.execute(() -> outcome.accept(stateOf(address)));
     }
 
-    private static boolean isRefused(String address) {
+    private static PortState stateOf(String address) {
         try (Socket socket = new Socket()) {
             socket.connect(HostPort.resolve(address).get(0), CONNECT_TIMEOUT_MS);
-            return false;
+            return PortState.OPEN;
+        } catch (SocketTimeoutException | NoRouteToHostException e) {
+            return PortState.UNREACHABLE;
         } catch (ConnectException e) {
             // Java has one exception for a refusal and for a network that can't be reached.
-            return e.getMessage() != null && e.getMessage().contains("refused");
+            return e.getMessage() != null && e.getMessage().contains("refused") ? PortState.REFUSED : PortState.UNKNOWN;
         } catch (IOException e) {
-            return false;
+            return PortState.UNKNOWN;
         }
     }
 

@@ -31,7 +31,7 @@ class DispatchTest {
                 new AgentEvent.PeerAsked(1, 2, 5, 1, 2_000, AckRule.WEAKER),
                 new AgentEvent.PeerAnswered(99, true, 0),
                 new AgentEvent.PeerSilent(99),
-                new AgentEvent.PortProbed(99, true),
+                new AgentEvent.PortProbed(99, PortState.REFUSED),
                 new AgentEvent.StopRequested());
     }
 

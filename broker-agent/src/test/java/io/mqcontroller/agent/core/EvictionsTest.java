@@ -11,9 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.ControllerRequest.AlterSyncStateSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a master with two slaves, all-ack and a minimum of two, on a virtual clock. */
 @NullMarked
@@ -148,6 +151,63 @@ class EvictionsTest {
         agent.slaves = List.of(slave(3, agent.maxOffset));
         assertEquals(ids(1, 3), write(100, 3));
         assertTrue(agent.isWritable());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aab", "a-b"})
+    void theLastMemberInAnotherZoneHasTheFullTime(String layout) {
+        place(layout);
+        assertEquals(ids(1, 2, 3), write(14_900, 2));
+        assertEquals(ids(1, 2), write(200, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"abc", "abb", "aba", "aaa", "aa-", "--b"})
+    void anyOtherStragglerLeavesQuickly(String layout) {
+        place(layout);
+        assertEquals(ids(1, 2), write(500, 2));
+    }
+
+    @Test
+    void theLastMemberInAnotherZoneHasTimeToReconnect() {
+        place("aab");
+        agent.slaves = List.of(slave(2, 100));
+        assertEquals(ids(1, 2, 3), write(100, 2));
+        assertEquals(ids(1, 2), write(3_000, 2));
+    }
+
+    @Test
+    void zonesOutlastALeaderThatDoesNotKnowThem() {
+        place("aab");
+        place("aa-");
+        assertEquals(ids(1, 2, 3), write(3_000, 2));
+    }
+
+    @Test
+    void ofTwoStragglersInAnotherZoneTheBetterStaysUntilTheOtherReplacesIt() {
+        place("aabb");
+        write(50, 2, 3);
+        assertEquals(ids(1, 2, 3), write(2_000, 2));
+        assertEquals(ids(1, 2, 4), write(1_000, 2, 4));
+    }
+
+    /** Puts all replicas into the set. Each letter is a replica's zone, and a dash stands for none. */
+    private void place(String layout) {
+        List<Long> all = LongStream.rangeClosed(1, layout.length()).boxed().toList();
+        List<ReplicaView> replicas = all.stream()
+                .map(id -> new ReplicaView(
+                        id,
+                        "b" + id + ":10911",
+                        "",
+                        true,
+                        true,
+                        layout.substring(id.intValue() - 1, id.intValue()).replace("-", "")))
+                .toList();
+        agent.slaves =
+                all.stream().skip(1).map(id -> slave(id, agent.maxOffset)).toList();
+        agent.push(new GroupView(
+                        1, 5, SyncStateSet.of(agent.core.status().confirmed().epoch() + 1, all), replicas))
+                .tick();
     }
 
     /** Appends for a while, with a leader that grants each change. Returns the replicas that writes wait for afterwards. */

@@ -4,6 +4,8 @@ import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a slave tells a new leader about its master. */
 class MasterWatchTest {
@@ -34,15 +36,52 @@ class MasterWatchTest {
         newLeader();
         assertFalse(says());
         assertEquals("b2:10911", probe().address());
-        agent.on(new AgentEvent.PortProbed(probe().number(), true));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.REFUSED));
         assertTrue(says());
+    }
+
+    /** Whether the master is reported as gone after a probe has ended this way. */
+    private boolean missesAfter(long ms, PortState state) {
+        long number = agent.after(200).last(AgentAction.ProbePort.class).number();
+        agent.pass(ms - 200);
+        agent.on(new AgentEvent.PortProbed(number, state));
+        return agent.asks(ControllerRequest.Heartbeat.class) && says();
+    }
+
+    @Test
+    void anUnreachableMasterIsMissedAfterHalfItsTimeout() {
+        slave();
+        newLeader();
+        assertFalse(missesAfter(400, PortState.UNREACHABLE));
+        assertFalse(missesAfter(400, PortState.UNREACHABLE));
+        assertTrue(missesAfter(400, PortState.UNREACHABLE));
+    }
+
+    @Test
+    void singleFailedProbesProveNothing() {
+        slave();
+        newLeader();
+        assertFalse(missesAfter(1_100, PortState.UNREACHABLE));
+        assertFalse(missesAfter(200, PortState.OPEN));
+        assertFalse(missesAfter(1_100, PortState.UNREACHABLE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WEAKER, 1", "ALL_IN_SYNC, 3"})
+    void anUnreachableMasterThatDoesNotNeedThisSlaveIsNotMissed(AckRule rule, long member) {
+        agent.wanted = rule;
+        agent.registered(view(2, 5, 8, 2, member)).done();
+        newLeader();
+        for (int i = 0; i < 4; i++) {
+            assertFalse(missesAfter(600, PortState.UNREACHABLE));
+        }
     }
 
     @Test
     void aMasterThatListensIsNotMissed() {
         slave();
         newLeader();
-        agent.on(new AgentEvent.PortProbed(probe().number(), false));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.OPEN));
         assertFalse(agent.heartbeat().masterGone());
     }
 
@@ -50,9 +89,9 @@ class MasterWatchTest {
     void aMasterThatDiesALittleLaterIsMissedAsWell() {
         slave();
         newLeader();
-        agent.on(new AgentEvent.PortProbed(probe().number(), false));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.OPEN));
         agent.pass(200);
-        agent.on(new AgentEvent.PortProbed(probe().number(), true));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.REFUSED));
         assertTrue(says());
     }
 
@@ -60,9 +99,9 @@ class MasterWatchTest {
     void aMasterThatListensAgainIsNotMissedAnyMore() {
         slave();
         newLeader();
-        agent.on(new AgentEvent.PortProbed(probe().number(), true));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.REFUSED));
         agent.pass(200);
-        agent.on(new AgentEvent.PortProbed(probe().number(), false));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.OPEN));
         assertFalse(says());
     }
 
@@ -70,7 +109,7 @@ class MasterWatchTest {
     void whatIsKnownOfTheMasterIsForgottenWithTheLeader() {
         slave();
         newLeader();
-        agent.on(new AgentEvent.PortProbed(probe().number(), true));
+        agent.on(new AgentEvent.PortProbed(probe().number(), PortState.REFUSED));
         newLeader();
         assertFalse(says());
     }
@@ -90,7 +129,7 @@ class MasterWatchTest {
         newLeader();
         AgentAction.ProbePort before = probe();
         agent.push(view(3, 6, 9, 3)).done();
-        agent.on(new AgentEvent.PortProbed(before.number(), true));
+        agent.on(new AgentEvent.PortProbed(before.number(), PortState.REFUSED));
         assertFalse(agent.heartbeat().masterGone());
     }
 

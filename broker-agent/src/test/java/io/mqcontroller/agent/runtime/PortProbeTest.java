@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.runtime;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.agent.core.PortState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,16 +19,16 @@ class PortProbeTest {
         portProbe.close();
     }
 
-    private boolean isRefused(String address) throws Exception {
-        CompletableFuture<Boolean> refused = new CompletableFuture<>();
-        portProbe.probe(address, refused::complete);
-        return refused.get(30, TimeUnit.SECONDS);
+    private PortState stateOf(String address) throws Exception {
+        CompletableFuture<PortState> state = new CompletableFuture<>();
+        portProbe.probe(address, state::complete);
+        return state.get(30, TimeUnit.SECONDS);
     }
 
     @Test
     void anAddressAtWhichSomebodyListensIsNotRefused() throws Exception {
         try (ServerSocket server = listening()) {
-            assertFalse(isRefused("127.0.0.1:" + server.getLocalPort()));
+            assertEquals(PortState.OPEN, stateOf("127.0.0.1:" + server.getLocalPort()));
         }
     }
 
@@ -38,12 +38,12 @@ class PortProbeTest {
         try (ServerSocket server = listening()) {
             port = server.getLocalPort();
         }
-        assertTrue(isRefused("127.0.0.1:" + port));
+        assertEquals(PortState.REFUSED, stateOf("127.0.0.1:" + port));
     }
 
     @Test
     void aNameThatNobodyKnowsIsNotRefused() throws Exception {
-        assertFalse(isRefused("nobody.invalid:10911"));
+        assertEquals(PortState.UNKNOWN, stateOf("nobody.invalid:10911"));
     }
 
     private static ServerSocket listening() throws IOException {

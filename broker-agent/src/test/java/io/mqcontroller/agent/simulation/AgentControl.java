@@ -288,7 +288,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
                 .probePort(
                         broker,
                         simulation.broker(action.address()),
-                        refused -> step(new AgentEvent.PortProbed(action.number(), refused)));
+                        state -> step(new AgentEvent.PortProbed(action.number(), state)));
     }
 
     // ---- its broker

@@ -30,6 +30,11 @@ final class EvictionMutants {
         return beforeEachStep((agent, nowMs) -> Reflection.setField(evictions(agent), "observedMs", nowMs));
     }
 
+    /** The master knows only the zones that its current leader names. */
+    static AgentInterference forgetsZones() {
+        return beforeEachStep((agent, nowMs) -> ((Map<?, ?>) Reflection.field(evictions(agent), "zones")).clear());
+    }
+
     static AgentInterference noBackoff() {
         return beforeEachStep((agent, nowMs) -> straggling(agent).values().forEach(EvictionMutants::forgetBackoff));
     }

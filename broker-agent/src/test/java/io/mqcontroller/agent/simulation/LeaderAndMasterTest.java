@@ -27,16 +27,22 @@ class LeaderAndMasterTest {
 
     /** From the new leader to the new master, of all seeds, in order. */
     private static List<Long> replacedMs(boolean allInSync, Consumer<SimController> faultOfLeader) {
+        return replacedMs(allInSync, faultOfLeader, SimProcess::crash);
+    }
+
+    private static List<Long> replacedMs(
+            boolean allInSync, Consumer<SimController> faultOfLeader, Consumer<SimBroker> faultOfMaster) {
         List<Long> times = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
-            times.add(replacedMs(seed, allInSync, faultOfLeader));
+            times.add(replacedMs(seed, allInSync, faultOfLeader, faultOfMaster));
         }
         Collections.sort(times);
         System.out.println("replaced after the new leader came, ms: " + times);
         return times;
     }
 
-    private static long replacedMs(long seed, boolean allInSync, Consumer<SimController> faultOfLeader) {
+    private static long replacedMs(
+            long seed, boolean allInSync, Consumer<SimController> faultOfLeader, Consumer<SimBroker> faultOfMaster) {
         Simulation simulation = Simulation.of(seed, Plan.quiet(allInSync, ELECTION_TIMEOUT_MS));
         simulation.begin();
         simulation.await("all are in sync", () -> inSync(simulation) == 3);
@@ -51,7 +57,7 @@ class LeaderAndMasterTest {
                 .findFirst()
                 .orElseThrow();
         faultOfLeader.accept(leader);
-        master.crash();
+        faultOfMaster.accept(master);
         simulation.await("another controller leads", () -> simulation.controllers().stream()
                 .anyMatch(controller -> controller != leader && controller.isReadyLeader()));
         return simulation.await("another one takes writes", () -> simulation.brokers().stream()
@@ -93,6 +99,14 @@ class LeaderAndMasterTest {
                         .orElseThrow()));
         assertTrue(times.get(SEEDS / 2) < FOLLOWED_MS, times.toString());
         assertTrue(times.get(SEEDS - 1) < PRESUMED_MS / 2, times.toString());
+    }
+
+    @Test
+    void masterInALostZoneIsReplacedWithoutTheWholeGracePeriod() {
+        List<Long> times = replacedMs(
+                true, SimProcess::pause, master -> master.simulation.faults().partition(master, 60_000_000));
+        assertTrue(times.get(SEEDS / 2) < PRESUMED_MS / 2, times.toString());
+        assertTrue(times.get(SEEDS - 1) < PRESUMED_MS, times.toString());
     }
 
     /** In three of ten runs it is. */

@@ -97,6 +97,7 @@ enum Mutant implements Mutation {
         }
     },
     OWN_PAUSE_BLAMED_ON_A_SLAVE(EvictionMutants::ignoresOwnPauses, Scenario.of(ReplicationFaults.Kind.MASTER_STUTTERS)),
+    ZONES_FORGOTTEN(EvictionMutants::forgetsZones, Scenario.of(ReplicationFaults.Kind.LAST_REMOTE_SLAVE_HANGS)),
     READMITTED_WITHOUT_BACKOFF(EvictionMutants::noBackoff, Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS_REPEATEDLY)),
     BACKOFF_DOES_NOT_GROW(EvictionMutants::constantBackoff, Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS_REPEATEDLY)),
     BACKOFF_NEVER_WAIVED(EvictionMutants::backoffNeverWaived, Scenario.of(ReplicationFaults.Kind.SLAVES_HANG_IN_TURN)),

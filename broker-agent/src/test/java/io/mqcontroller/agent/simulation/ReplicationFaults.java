@@ -8,6 +8,7 @@ import io.mqcontroller.agent.simulation.invariant.WritesResume;
 import io.mqcontroller.agent.simulation.invariant.WritesSucceedInTime;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,6 +47,8 @@ final class ReplicationFaults {
         REPLICATION_LINKS_LOST,
         REPLICATION_LINKS_LOST_DURING_A_BACKOFF,
         REPLICATION_LINKS_AND_LEADER_LOST,
+        LAST_REMOTE_SLAVE_HANGS,
+        ONE_OF_TWO_REMOTE_SLAVES_HANGS,
         SWITCHOVER
     }
 
@@ -106,8 +109,25 @@ final class ReplicationFaults {
                 isolateMaster(REPLACEMENT_MS + 3_000);
                 after(chance.between(0, 6_000), () -> leader().crash());
             }
+            case LAST_REMOTE_SLAVE_HANGS -> inZones("a", "b", "a", this::hangAcrossALeaderChange);
+            case ONE_OF_TWO_REMOTE_SLAVES_HANGS -> inZones("a", "b", "c", () -> failOneSlave(first::pause));
             case SWITCHOVER -> switchOver();
         }
+    }
+
+    /** Plays the fault when heartbeats have spread the zones. */
+    private void inZones(String ofMaster, String ofFirst, String ofSecond, Runnable fault) {
+        simulation
+                .network()
+                .zones()
+                .putAll(Map.of(master.name(), ofMaster, first.name(), ofFirst, second.name(), ofSecond));
+        after(1_500, fault);
+    }
+
+    private void hangAcrossALeaderChange() {
+        require(new HealthySlavesStay(slaves));
+        faults.pause(first, 8_000_000);
+        after(chance.between(0, 3_000), () -> leader().crash());
     }
 
     private void failOneSlave(Runnable fault) {

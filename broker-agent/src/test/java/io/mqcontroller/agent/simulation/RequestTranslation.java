@@ -46,21 +46,22 @@ final class RequestTranslation {
     private final Candidacy candidacy;
     private final Plan plan;
     private final Mutant mutant;
+    private final Map<String, String> zones;
 
     RequestTranslation(
             ControllerService service,
             GroupKey group,
             ConnectionId connection,
             SimController.Agent sender,
-            Plan plan,
-            Mutant mutant) {
+            Simulation simulation) {
         this.service = service;
         this.group = group;
         this.connection = connection;
         byAgent = sender.isAgent();
+        plan = simulation.plan();
+        mutant = simulation.mutant();
+        zones = simulation.network().zones();
         candidacy = mutant.candidacy(sender.candidacy());
-        this.plan = plan;
-        this.mutant = mutant;
     }
 
     void serve(ControllerRequest request, Consumer<ControllerAnswer> answer) {
@@ -134,7 +135,7 @@ final class RequestTranslation {
                 h.learner(),
                 mutant.resigns(h),
                 h.unfit(),
-                status(h.status(), durability(h)),
+                status(h.status(), durability(h), zones.getOrDefault(h.address(), "")),
                 handOver(h.handOver()),
                 h.registeredMs(),
                 h.masterGone(),
@@ -186,7 +187,7 @@ final class RequestTranslation {
                 allAck, false, plan.minInSyncReplicas(), 1, false, 72, leaseMode, false, false, List.of(), List.of());
     }
 
-    private static AgentStatus status(ControllerRequest.HeartbeatStatus status, Durability durability) {
+    private static AgentStatus status(ControllerRequest.HeartbeatStatus status, Durability durability, String zone) {
         return new AgentStatus(
                 status.leaseRemainingMs(),
                 status.fencings(),
@@ -194,7 +195,7 @@ final class RequestTranslation {
                         .map(slave -> new AgentStatus.Slave(
                                 new BrokerId(slave.brokerId()), slave.lagBytes(), slave.lagMs(), slave.connected(), -1))
                         .toList(),
-                "",
+                zone,
                 Optional.empty(),
                 "",
                 BrokerRelease.UNKNOWN,
@@ -220,15 +221,19 @@ final class RequestTranslation {
     }
 
     static GroupView view(RoleView view) {
-        return view(view.group(), view.haAddresses(), view.alive());
+        return view(view.group(), view.haAddresses(), view.alive(), view.zones());
     }
 
     /** As a broker without an agent is told. */
     static GroupView view(BrokerGroup group) {
-        return view(group, Map.of(), Map.of());
+        return view(group, Map.of(), Map.of(), Map.of());
     }
 
-    private static GroupView view(BrokerGroup group, Map<BrokerId, String> haAddresses, Map<BrokerId, Boolean> alive) {
+    private static GroupView view(
+            BrokerGroup group,
+            Map<BrokerId, String> haAddresses,
+            Map<BrokerId, Boolean> alive,
+            Map<BrokerId, String> zones) {
         List<ReplicaView> replicas = new ArrayList<>();
         group.replicas()
                 .forEach((id, replica) -> replicas.add(new ReplicaView(
@@ -236,7 +241,8 @@ final class RequestTranslation {
                         replica.address(),
                         haAddresses.getOrDefault(id, ""),
                         alive.getOrDefault(id, false),
-                        replica.agent())));
+                        replica.agent(),
+                        zones.getOrDefault(id, ""))));
         return new GroupView(
                 group.master().map(BrokerId::value).orElse(0L),
                 group.masterEpoch(),

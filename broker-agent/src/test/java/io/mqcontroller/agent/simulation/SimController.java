@@ -298,6 +298,11 @@ final class SimController extends SimProcess
     }
 
     @Override
+    public List<String> voters() {
+        return members.keySet().stream().map(NodeId::value).toList();
+    }
+
+    @Override
     public boolean allKnow(String capability) {
         return marksAreKnown || !capability.equals(ControllerCore.KNOWS_LOG_MARKS);
     }
@@ -490,8 +495,7 @@ final class SimController extends SimProcess
             }
             link.send(this, () -> agent.answered(request, value));
         };
-        new RequestTranslation(service, group, new ConnectionId(number), agent, simulation.plan(), simulation.mutant())
-                .serve(content, answer);
+        new RequestTranslation(service, group, new ConnectionId(number), agent, simulation).serve(content, answer);
     }
 
     /** The companion of a broker that was master under this epoch says that it has ended. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.agent.core.PortState;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  */
 final class SimNetwork {
     private static final long SILENCE_NOTICED_US = 10_000_000;
+    private static final long PROBE_TIMEOUT_US = 500_000;
 
     private final Simulation simulation;
     private final Chance chance;
@@ -25,12 +27,18 @@ final class SimNetwork {
     /** For each broker with a blocked replication port, whether its connections stay open for long. */
     private final SortedMap<String, Boolean> blockedPorts = new TreeMap<>();
 
+    private final SortedMap<String, String> zones = new TreeMap<>();
     private long handshakeUs;
     private boolean healed;
 
     SimNetwork(Simulation simulation, Chance chance) {
         this.simulation = simulation;
         this.chance = chance;
+    }
+
+    /** The zones that brokers report, by their addresses. */
+    SortedMap<String, String> zones() {
+        return zones;
     }
 
     private boolean isCut(SimProcess from, SimProcess to) {
@@ -137,21 +145,22 @@ final class SimNetwork {
         return link;
     }
 
-    /**
-     * Probes whether a process listens.
-     *
-     * @param refused whether its machine refuses the connection; not told at all if that machine is gone as well, or
-     *     cut off
-     */
-    void probePort(SimProcess from, SimProcess to, Consumer<Boolean> refused) {
-        boolean lost = !healed && (chance.permille(simulation.plan().lossPermille()) || chance.permille(100));
-        if (lost || isCut(from, to) || isCut(to, from)) {
+    /** Probes whether a process listens. Some probes get no outcome, as when the probing thread is busy. */
+    void probePort(SimProcess from, SimProcess to, Consumer<PortState> outcome) {
+        boolean lost = !healed && chance.permille(simulation.plan().lossPermille());
+        if (!healed && !lost && chance.permille(100)) {
             return;
         }
         int life = from.life();
+        if (lost || isCut(from, to) || isCut(to, from)) {
+            simulation
+                    .time()
+                    .after(PROBE_TIMEOUT_US, () -> from.deliver(life, () -> outcome.accept(PortState.UNREACHABLE)));
+            return;
+        }
         simulation.time().after(delayUs(to, 0), () -> {
-            boolean nobody = !to.isRunning();
-            simulation.time().after(delayUs(from, 0), () -> from.deliver(life, () -> refused.accept(nobody)));
+            PortState state = to.isRunning() ? PortState.OPEN : PortState.REFUSED;
+            simulation.time().after(delayUs(from, 0), () -> from.deliver(life, () -> outcome.accept(state)));
         });
     }
 

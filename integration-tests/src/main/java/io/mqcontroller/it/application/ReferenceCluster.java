@@ -1,12 +1,16 @@
 package io.mqcontroller.it.application;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.SocketFactory;
 
 /** Runs the cluster of the reference application, and gives the operator and applications their credentials. */
@@ -29,11 +33,16 @@ public final class ReferenceCluster implements AutoCloseable {
 
     /** Starts a cluster with the files of {@code mqctl security init}. */
     public static ReferenceCluster startSecured(TestCluster.Builder builder) {
+        return startSecured(builder, cluster -> cluster.servers.heal());
+    }
+
+    /** @param start starts the secured controllers and brokers */
+    public static ReferenceCluster startSecured(TestCluster.Builder builder, Consumer<ReferenceCluster> start) {
         TestCluster servers = builder.prepare();
         try {
-            SecurityFiles security = SecurityFiles.install(servers);
-            servers.heal();
-            return new ReferenceCluster(servers, Optional.of(security));
+            ReferenceCluster cluster = new ReferenceCluster(servers, Optional.of(SecurityFiles.install(servers)));
+            start.accept(cluster);
+            return cluster;
         } catch (RuntimeException | AssertionError e) {
             servers.close();
             throw e;
@@ -46,6 +55,18 @@ public final class ReferenceCluster implements AutoCloseable {
 
     public TestCluster servers() {
         return servers;
+    }
+
+    /** Starts a second name server in a secured cluster. Brokers register with both from their next start on. */
+    public void startSecondNameServer(Host host) {
+        NameServer added = servers.startSecondNameServer(host);
+        security.orElseThrow().secure(added, servers);
+        servers.await("the second name server is ready", 60, added::isReady);
+    }
+
+    /** Returns a secured controller that is configured as a cluster of its own, with a certificate of the same CA. */
+    public ControllerNode prepareStandbyController(String id, Host host) {
+        return security.orElseThrow().standbyController(this, id, host);
     }
 
     public List<Broker> slaves() {

@@ -1,13 +1,16 @@
 package io.mqcontroller.it.application;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.process.Host;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -62,16 +65,47 @@ final class SecurityFiles {
         if (init.exitCode() != 0) {
             throw new IllegalStateException("mqctl security init failed: " + init);
         }
-        files.secureControllers(controllers);
+        files.secureControllers(controllers.nodes());
         files.secureBrokers(cluster, brokerTemplate);
-        cluster.nameServer().addJvmOption(files.value("namesrv/namesrv.env", "JAVA_OPT_EXT"));
-        cluster.nameServer().restartAs(first.release());
+        files.secure(cluster.nameServer(), cluster);
         return files;
     }
 
-    private void secureControllers(ControllerCluster controllers) {
+    void secure(NameServer nameServer, TestCluster cluster) {
+        nameServer.addJvmOption(value("namesrv/namesrv.env", "JAVA_OPT_EXT"));
+        nameServer.restartAs(cluster.brokers().get(0).release());
+    }
+
+    /** Follows the preparation in docs/zones.md. */
+    ControllerNode standbyController(ReferenceCluster cluster, String id, Host host) {
+        TestCluster servers = cluster.servers();
+        ControllerNode node = new ControllerNode(
+                servers.controllers().kind(), id, host, servers.folder().resolve("controllers"));
+        Path own = directory.resolve("controller-" + id);
+        try {
+            Files.createDirectory(own);
+            for (String name : List.of("controller.conf", "tls.properties", "users")) {
+                Path copy = Files.copy(directory.resolve("controller-n0").resolve(name), own.resolve(name));
+                Files.writeString(copy, Files.readString(copy).replace("controller-n0", "controller-" + id));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        secureControllers(List.of(node));
+        node.withKey("controllerDLegerSelfId", id).withKey("controllerDLegerPeers", id + "-" + node.address());
+        cluster.mqctl(
+                "cert",
+                "renew",
+                "-c",
+                servers.controllers().writeConfiguration(node).toString(),
+                "--out",
+                directory.toString());
+        return node;
+    }
+
+    private void secureControllers(List<ControllerNode> nodes) {
         SSLSocketFactory sockets = operatorSockets();
-        for (ControllerNode node : controllers.nodes()) {
+        for (ControllerNode node : nodes) {
             Map<String, String> keys =
                     Folders.readProperties(directory.resolve("controller-" + node.id() + "/controller.conf"));
             CONTROLLER_LOCATIONS.forEach(keys::remove);

@@ -43,6 +43,7 @@ public final class TestCluster implements AutoCloseable {
     private final NameServer nameServer;
     private final boolean ownsServers;
     private final List<Broker> brokers = new ArrayList<>();
+    private Optional<NameServer> secondNameServer = Optional.empty();
 
     private TestCluster(Builder builder, TestCluster other) {
         this.builder = builder;
@@ -209,6 +210,14 @@ public final class TestCluster implements AutoCloseable {
         return nameServer;
     }
 
+    /** Starts a name server that only the brokers know, from their next start on. */
+    public NameServer startSecondNameServer(Host host) {
+        NameServer second = new NameServer(builder.version, host, folder.resolve("second-namesrv"));
+        secondNameServer = Optional.of(second);
+        brokers.forEach(broker -> broker.configure("namesrvAddr", second.address() + ";" + nameServer.address()));
+        return second;
+    }
+
     public List<Broker> brokers() {
         return brokers;
     }
@@ -344,6 +353,7 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         brokers.forEach(Broker::close);
+        secondNameServer.ifPresent(NameServer::close);
         if (ownsServers) {
             controllers.close();
             nameServer.close();

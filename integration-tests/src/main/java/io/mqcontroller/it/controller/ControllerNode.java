@@ -52,7 +52,7 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     /** Sets a key for this node alone, from its next start on. */
-    ControllerNode withKey(String key, String value) {
+    public ControllerNode withKey(String key, String value) {
         ownKeys.put(key, value);
         return this;
     }

@@ -31,6 +31,7 @@ public final class Network implements AutoCloseable {
 
     private final Host hub = new Host(HUB, PREFIX + "1", List.of());
     private final Map<String, NamespaceHost> hosts = new LinkedHashMap<>();
+    private final List<DelayLine> distances = new ArrayList<>();
 
     private Network() {}
 
@@ -117,6 +118,13 @@ public final class Network implements AutoCloseable {
         return DelayLine.insert(hosts.get(host.name()).cable(), HUB, delayMs, jitterMs);
     }
 
+    /** A new host whose packets take this long to and from the hub, as long as the network exists. */
+    public synchronized Host distantHost(String name, int delayMs) {
+        Host host = host(name);
+        distances.add(delay(host, delayMs, 0));
+        return host;
+    }
+
     /** Everybody reaches everybody again. */
     public synchronized void heal() {
         hosts.values().forEach(host -> {
@@ -128,6 +136,8 @@ public final class Network implements AutoCloseable {
     /** Takes the hosts away. Whatever ran there should have ended. */
     @Override
     public synchronized void close() {
+        distances.forEach(DelayLine::close);
+        distances.clear();
         hosts.values().forEach(NamespaceHost::close);
         hosts.clear();
         NetworkCommand.run("ip", "link", "del", HUB);

@@ -20,6 +20,8 @@ public final class ShortTimers {
                 .brokerKey("defaultMessageRequestMode", "POP")
                 .brokerKey("transactionTimeOut", "1000")
                 .brokerKey("transactionCheckInterval", "2000")
+                // By default commits are recorded after 3 s, so each check would commit them again.
+                .brokerKey("transactionOpBatchInterval", "200")
                 .brokerKey("transactionCheckMax", "100");
     }
 }

@@ -65,7 +65,8 @@ class DisasterRecoveryIT {
         Host main = network.host("main");
         Host second = network.distantHost("second", DELAY_MS);
         return ShortTimers.brokers(ReferenceCluster.recommended())
-                .longTimeouts().brokers(4)
+                .longTimeouts()
+                .brokers(4)
                 .agents(4)
                 .brokerKey("brokerZone", "main")
                 .brokerKey(4, "brokerZone", "second")

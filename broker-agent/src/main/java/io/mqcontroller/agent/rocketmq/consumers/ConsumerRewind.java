@@ -36,7 +36,7 @@ public final class ConsumerRewind {
     private final DefaultMessageStore store;
     private final LongSupplier nanos;
     private final AtomicReference<@Nullable Watch> watch = new AtomicReference<>();
-private volatile boolean hasBeenSlave;
+    private volatile boolean hasBeenSlave;
 
     /** @param client the id of a broadcasting consumer; empty where the group shares its position */
     record Reader(String group, String client, String topic, int queue) {}
@@ -65,8 +65,8 @@ private volatile boolean hasBeenSlave;
     public void onPromotion() {
         boolean newGroup = store.getStateMachineVersion() <= 1 && store.getMaxPhyOffset() == 0;
         // With all-ack, consumers read only what every in-sync slave has. A broker that has just started may have
-// been a learner, or have lost the end of its log.
-if (newGroup || (hasBeenSlave && ((AgentStoreConfig) store.getMessageStoreConfig()).wantsAllInSync())) {
+        // been a learner, or have lost the end of its log.
+        if (newGroup || (hasBeenSlave && ((AgentStoreConfig) store.getMessageStoreConfig()).wantsAllInSync())) {
             return;
         }
         watch.set(new Watch(
@@ -84,7 +84,7 @@ if (newGroup || (hasBeenSlave && ((AgentStoreConfig) store.getMessageStoreConfig
 
     public void onDemotion() {
         hasBeenSlave = true;
-watch.set(null);
+        watch.set(null);
     }
 
     /** Offsets are replicated independently of the log, and can be ahead of it. */

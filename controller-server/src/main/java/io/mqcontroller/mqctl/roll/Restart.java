@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.roll;
 
+import io.mqcontroller.mqctl.client.ChildProcess;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.report.Units;

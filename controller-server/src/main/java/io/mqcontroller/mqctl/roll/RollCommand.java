@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.roll;
 
+import io.mqcontroller.mqctl.client.CommandTemplate;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.group.Balancer;

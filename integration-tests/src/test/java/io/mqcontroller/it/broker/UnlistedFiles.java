@@ -1,6 +1,6 @@
 package io.mqcontroller.it.broker;
 
-import io.mqcontroller.agent.store.BrokerState;
+import io.mqcontroller.proto.config.BrokerState;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.mqcontroller.it.lifecycle;
 
-import io.mqcontroller.agent.store.BrokerState;
+import io.mqcontroller.proto.config.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

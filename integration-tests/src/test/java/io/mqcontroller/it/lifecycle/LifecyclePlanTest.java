@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.store.BrokerState;
+import io.mqcontroller.proto.config.BrokerState;
 import io.mqcontroller.it.lifecycle.Step.Kind;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
-import io.mqcontroller.agent.store.BrokerState;
+import io.mqcontroller.proto.config.BrokerState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-import static io.mqcontroller.agent.store.BrokerState.COMMIT_LOG;
-import static io.mqcontroller.agent.store.BrokerState.COMPACTION_LOGS;
-import static io.mqcontroller.agent.store.BrokerState.EPOCHS;
+import static io.mqcontroller.proto.config.BrokerState.COMMIT_LOG;
+import static io.mqcontroller.proto.config.BrokerState.COMPACTION_LOGS;
+import static io.mqcontroller.proto.config.BrokerState.EPOCHS;
 
-import io.mqcontroller.agent.store.BrokerState;
+import io.mqcontroller.proto.config.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.mqcontroller.mqctl.roll;
+package io.mqcontroller.mqctl.client;
 
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.wire.client.CallException;
@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the operator's command without input, and copies its output to the progress stream. */
-final class ChildProcess {
+public final class ChildProcess {
     /** A daemon that the command has started may keep the output open. */
     private static final long LAST_OUTPUT_MS = 1_000;
 
     private ChildProcess() {}
 
     /** @throws CallException unless the command exits with 0 in time */
-    static void run(List<String> command, Duration atMost, PrintStream output) throws CallException {
+    public static void run(List<String> command, Duration atMost, PrintStream output) throws CallException {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -1,4 +1,4 @@
-package io.mqcontroller.mqctl.roll;
+package io.mqcontroller.mqctl.client;
 
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
@@ -11,14 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Splits the operator's command into words and fills in its placeholders. Quotes group words; nothing else of a shell applies. */
-final class CommandTemplate {
+public final class CommandTemplate {
     private static final Pattern PLACEHOLDER = Pattern.compile("(?<![${])\\{([a-z]*)}");
     /** Brokers choose their own names, and ssh hands its arguments to a remote shell or takes them for options. */
     private static final Pattern SAFE = Pattern.compile("[\\w:][\\w.:%-]*");
 
     private final List<String> words = new ArrayList<>();
 
-    CommandTemplate(String text) throws CallException {
+    public CommandTemplate(String text) throws CallException {
         StringBuilder word = new StringBuilder();
         boolean inWord = false;
         char quote = 0;
@@ -52,7 +52,7 @@ final class CommandTemplate {
     }
 
     /** Whether the command addresses one process rather than a whole machine. */
-    boolean namesOneProcess() {
+    public boolean namesOneProcess() {
         return words.stream()
                 .flatMap(word -> PLACEHOLDER.matcher(word).results())
                 .anyMatch(match -> !nameOf(match).equals("host"));
@@ -62,7 +62,7 @@ final class CommandTemplate {
         return match.group(1).isEmpty() ? "host" : match.group(1);
     }
 
-    List<String> expand(Map<String, String> values) throws CallException {
+    public List<String> expand(Map<String, String> values) throws CallException {
         List<String> command = new ArrayList<>();
         for (String word : words) {
             StringBuilder expanded = new StringBuilder();

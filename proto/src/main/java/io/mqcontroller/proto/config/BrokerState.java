@@ -1,10 +1,10 @@
-package io.mqcontroller.agent.store;
+package io.mqcontroller.proto.config;
 
-import static io.mqcontroller.agent.store.BrokerState.Kind.DERIVED;
-import static io.mqcontroller.agent.store.BrokerState.Kind.HANDED_OVER;
-import static io.mqcontroller.agent.store.BrokerState.Kind.LOCAL;
-import static io.mqcontroller.agent.store.BrokerState.Kind.REESTABLISHED;
-import static io.mqcontroller.agent.store.BrokerState.Kind.REPLICATED;
+import static io.mqcontroller.proto.config.BrokerState.Kind.DERIVED;
+import static io.mqcontroller.proto.config.BrokerState.Kind.HANDED_OVER;
+import static io.mqcontroller.proto.config.BrokerState.Kind.LOCAL;
+import static io.mqcontroller.proto.config.BrokerState.Kind.REESTABLISHED;
+import static io.mqcontroller.proto.config.BrokerState.Kind.REPLICATED;
 
 import java.nio.file.Path;
 import java.util.Arrays;

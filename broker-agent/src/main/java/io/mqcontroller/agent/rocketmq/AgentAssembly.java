@@ -41,7 +41,9 @@ import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.agent.store.SyncedCopies;
+import io.mqcontroller.agent.truncation.RebuildRequests;
 import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.proto.config.StoreSetAside;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,6 +95,7 @@ final class AgentAssembly {
     private final Optional<LogComparer> comparer;
     private final PeerClient peers;
     private final LogExtentWatch extent;
+    private final RebuildRequests rebuilds;
     private final LossTracking losses;
     private final RocketMqBrokerReplica replica;
     private final BrokerAgent agent;
@@ -105,7 +108,8 @@ final class AgentAssembly {
             Supplier<String> ownAddress,
             ControllerAccess login,
             BrokerAdmission admission,
-            BrokerSettings settings) {
+            BrokerSettings settings,
+            Optional<Path> setAsideAtStart) {
         this.broker = broker;
         this.ownAddress = ownAddress;
         this.login = login;
@@ -166,7 +170,12 @@ final class AgentAssembly {
         peers = new PeerClient(this::client);
         extent = new LogExtentWatch(store, Backlog.Progress.of(broker));
         Supplier<Durability> durability = () -> settings.durability(config);
-        losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability);
+        rebuilds = new RebuildRequests(
+                new StoreSetAside(StoreFiles.of(settings.properties())),
+                setAsideAtStart,
+                this::isMaster,
+                BrokerLauncher::exitForRebuild);
+        losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability, rebuilds);
         replica = new RocketMqBrokerReplica(
                 new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),
                 tables,
@@ -307,7 +316,16 @@ final class AgentAssembly {
         timer.scheduleWithFixedDelay(losses::removeExpired, 1, 1, TimeUnit.HOURS);
         timer.scheduleWithFixedDelay(replication::disconnectOvertakenSlaves, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(replication::disconnectRemovedSlaves, 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(this::checkRebuild, 1, 1, TimeUnit.SECONDS);
         smallFiles.start();
+    }
+
+    private void checkRebuild() {
+        if (roles.alignedEpoch() > 0
+                && agent.unfit().isEmpty()
+                && (isInSyncStateSet() || broker.getMessageStoreConfig().isAsyncLearner())) {
+            rebuilds.onCaughtUp();
+        }
     }
 
     /** The companion of a killed predecessor may hold the port, for clients that have not found the new master yet. */

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -24,15 +25,21 @@ final class AgentBrokerController extends BrokerController {
     private final BrokerSettings settings;
     private final ControllerAccess login;
     private final BrokerAdmission admission;
+    private final Optional<Path> setAsideAtStart;
     private final CountDownLatch closed = new CountDownLatch(1);
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
-    AgentBrokerController(BrokerSettings settings, ControllerAccess login, BrokerAdmission admission) {
+    AgentBrokerController(
+            BrokerSettings settings,
+            ControllerAccess login,
+            BrokerAdmission admission,
+            Optional<Path> setAsideAtStart) {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
         this.login = login;
         this.admission = admission;
         this.settings = settings;
+        this.setAsideAtStart = setAsideAtStart;
         getConfiguration().registerConfig(settings.properties());
     }
 
@@ -47,7 +54,7 @@ final class AgentBrokerController extends BrokerController {
             return false;
         }
         Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
-        parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, settings);
+        parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, settings, setAsideAtStart);
         return true;
     }
 

@@ -15,6 +15,7 @@ import io.mqcontroller.agent.store.Finding;
 import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.proto.config.StoreSetAside;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -30,6 +31,9 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 final class BrokerLauncher {
     private static final int START_CHECKS = 60;
     private static final long START_CHECK_MS = 250;
+
+    /** Not 0, so that a supervisor restarts the broker. */
+    private static final int EXIT_RESTART = 75;
 
     private BrokerLauncher() {}
 
@@ -62,17 +66,23 @@ final class BrokerLauncher {
             serveProbes(new InetSocketAddress(settings.server().getBindAddress(), agent.probePort()), broker::get);
         }
         StoreFiles store = StoreFiles.of(settings.properties());
+        Optional<Path> setAside;
         try {
             if (arguments.check()) {
                 repairableFaults(store).forEach(fault -> say("at the next start: " + fault.text()));
                 say("found nothing in " + arguments.file().get() + " or " + store.root() + " that prevents a start");
                 return;
             }
+            if (store.isInUse()) {
+                throw new StartFailure("another process has the store " + store.root() + " open");
+            }
+            setAside = new StoreSetAside(store).complete();
+            setAside.ifPresent(directory -> say("rebuilding this replica; its old store is in " + directory));
             checkAndRepair(store);
         } catch (IOException | UncheckedIOException e) {
             throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
         }
-        broker.set(new AgentBrokerController(settings, login, admission));
+        broker.set(new AgentBrokerController(settings, login, admission, setAside));
         start(broker.get(), proxy, arguments.proxyFile());
     }
 
@@ -98,10 +108,7 @@ final class BrokerLauncher {
     }
 
     /** RocketMQ names what keeps it from loading a store only in a log. */
-    private static void checkAndRepair(StoreFiles store) throws IOException, StartFailure {
-        if (StoreRepair.isInUse(store)) {
-            throw new StartFailure("another process has the store " + store.root() + " open");
-        }
+    private static void checkAndRepair(StoreFiles store) throws IOException {
         List<Finding> faults = repairableFaults(store);
         StoreRepair.repair(faults);
         faults.forEach(fault -> say(fault.text()));
@@ -160,6 +167,13 @@ final class BrokerLauncher {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    static void exitForRebuild() {
+        say("an operator has requested a rebuild; exiting, and the next start sets the store aside");
+        BrokerAgent.daemons("mqbroker-exit")
+                .newThread(() -> System.exit(EXIT_RESTART))
+                .start();
     }
 
     private static void say(String line) {

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.resend.ResentMessages;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.truncation.RebuildRequests;
 import io.mqcontroller.agent.truncation.TruncationService;
 import java.io.IOException;
 import java.time.Instant;
@@ -40,7 +41,8 @@ final class LossTracking implements AutoCloseable {
             ConfirmedHaService replication,
             StoreRoleSwitch roles,
             WritesInProgress writes,
-            Supplier<Durability> settings) {
+            Supplier<Durability> settings,
+            RebuildRequests rebuilds) {
         this.broker = broker;
         this.replication = replication;
         this.roles = roles;
@@ -58,6 +60,7 @@ final class LossTracking implements AutoCloseable {
                 new ResentMessages(broker)::delayMsOfLevel,
                 roles::alignedEpoch,
                 settings,
+                rebuilds::serve,
                 new BrokerLog()));
     }
 

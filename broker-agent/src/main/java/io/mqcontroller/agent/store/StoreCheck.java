@@ -88,8 +88,8 @@ public final class StoreCheck {
         if (!hasLog) {
             refuse(
                     dledger.get(),
-                    cause + "let consumers read it to its end in DLedger mode, then move " + store.root()
-                            + " aside, and copy only config/topics.json and config/subscriptionGroup.json into a new store");
+                    cause + "keep this group running in DLedger mode, start a new group with empty stores, and move the"
+                            + " applications with mqctl group add and mqctl group retire");
         } else if (!Files.exists(store.identity())) {
             // Either of the two logs may be the newer one; once in controller mode it is clear.
             refuse(dledger.get(), cause + "move it away if its messages are no longer needed");

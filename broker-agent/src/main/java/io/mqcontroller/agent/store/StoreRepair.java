@@ -1,12 +1,8 @@
 package io.mqcontroller.agent.store;
 
-import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
@@ -15,18 +11,6 @@ import java.util.List;
  */
 public final class StoreRepair {
     private StoreRepair() {}
-
-    /** Whether a process has the store open: RocketMQ locks a file for as long. */
-    public static boolean isInUse(StoreFiles store) throws IOException {
-        Path file = store.root().resolve("lock");
-        if (!Files.exists(file)) {
-            return false;
-        }
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock(0, 1, false)) {
-            return lock == null;
-        }
-    }
 
     /** Does what {@link Finding.Remedy} says, unless one of the findings is to be refused: then nothing is touched. */
     public static void repair(List<Finding> findings) throws IOException {

@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
@@ -52,6 +53,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
             IntToLongFunction delayMsOfLevel,
             IntSupplier alignedEpoch,
             Supplier<Durability> settings,
+            Function<TruncationRequest, TruncationResponse> rebuild,
             AgentListener log) {}
 
     public TruncationService(Host host) {
@@ -102,7 +104,9 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
 
     private TruncationResponse serve(TruncationRequest request) {
         try {
-            return tails.serve(request);
+            return request.getAction() == TruncationAction.TRUNCATION_ACTION_REBUILD
+                    ? host.rebuild().apply(request)
+                    : tails.serve(request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return stopping();

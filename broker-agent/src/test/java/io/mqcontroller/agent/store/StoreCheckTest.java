@@ -56,7 +56,7 @@ class StoreCheckTest {
         Properties elsewhere = new Properties();
         elsewhere.setProperty("storePathRootDir", root.resolve("new").toString());
         assertEquals(List.of(), StoreCheck.findings(StoreFiles.of(elsewhere)));
-        assertFalse(StoreRepair.isInUse(store));
+        assertFalse(store.isInUse());
     }
 
     @Test
@@ -82,7 +82,7 @@ class StoreCheckTest {
 
         Files.delete(root.resolve("commitlog/00000000000000000000"));
         Files.delete(root.resolve("commitlog/00000000000000004096"));
-        assertRefused("dledger-n0", "copy only config/topics.json and config/subscriptionGroup.json");
+        assertRefused("dledger-n0", "mqctl group add and mqctl group retire");
     }
 
     @Test

@@ -325,13 +325,14 @@ class SavedTailsTest {
         addMessages(1);
         save(Long.MAX_VALUE);
         Durability acl = new Durability(false, false, 1, 1, true, 72, false, true, List.of());
-        try (TruncationService service = new TruncationService(
-                new TruncationService.Host(folder, master, level -> 0, () -> 5, () -> acl, new PrintingListener()))) {
+        try (TruncationService service = new TruncationService(new TruncationService.Host(
+                folder, master, level -> 0, () -> 5, () -> acl, null, new PrintingListener()))) {
             service.start();
             await().atMost(1, TimeUnit.MINUTES).until(() -> service.report().getCountedEpoch() == 5);
 
             assertEquals(1, call(service, request(TRUNCATION_ACTION_LIST)).getTruncationsCount());
-            for (TruncationAction action : EnumSet.range(TRUNCATION_ACTION_SHOW, TRUNCATION_ACTION_DISMISS)) {
+            for (TruncationAction action :
+                    EnumSet.range(TRUNCATION_ACTION_SHOW, TruncationAction.TRUNCATION_ACTION_REBUILD)) {
                 assertTrue(call(service, request(action)).getError().contains("enforces ACLs"));
             }
             assertFalse(service.isDisposable(directory()));

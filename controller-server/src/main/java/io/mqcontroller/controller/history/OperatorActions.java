@@ -127,6 +127,11 @@ public final class OperatorActions {
         audit(Kind.OPERATOR_ASKED, by, Optional.of(group), firstPage ? what : what + ", continued");
     }
 
+    /** Notes a procedure that an operator carries out directly on brokers. */
+    public void announced(GroupKey group, String what, String by) {
+        tell(Optional.of(group), what, by);
+    }
+
     /** Notes an operation that concerns no group. */
     public void asked(String what, String by) {
         tell(Optional.empty(), what, by);

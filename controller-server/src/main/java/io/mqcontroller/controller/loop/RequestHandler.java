@@ -278,8 +278,7 @@ final class RequestHandler {
         if (connection.isEmpty() || !liveness.isAlive(group.key(), id)) {
             return Decision.refused(
                     Refusal.REPLICA_NOT_ALIVE,
-                    name
-                            + " holds the truncated messages, but is not connected to the leader; start it, and try again");
+                    name + " holds the files, but is not connected to the leader; start it, and try again");
         }
         return agents.of(key).flatMap(agent -> agent.status().truncations()).isPresent()
                 ? Decision.noChange(connection.getAsLong())

@@ -78,7 +78,7 @@ public final class CommandTemplate {
                     throw new CallException(
                             ExitCode.PRECONDITION,
                             "the " + nameOf(match) + " \"" + value
-                                    + "\" is not safe in a command; restart that process by hand");
+                                    + "\" is not safe in a command; run it for that process by hand");
                 }
                 match.appendReplacement(expanded, value);
             }

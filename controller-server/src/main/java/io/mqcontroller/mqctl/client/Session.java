@@ -132,7 +132,7 @@ public final class Session {
         return new Controllers(namedEndpoints(), timeout.plus(answerTakes).toMillis(), Version.current(), login());
     }
 
-    private Login login() throws CallException {
+    public Login login() throws CallException {
         // A context's credentials are not shown to controllers that are named otherwise, unless --context asks for it.
         boolean applies = !context.isEmpty() || endpointsWithoutContext().isEmpty();
         Map<String, String> kept = Map.of();

@@ -2,6 +2,9 @@ package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.mqctl.client.CommandGroup;
 import io.mqcontroller.mqctl.client.SessionCommand;
+import io.mqcontroller.mqctl.group.rebuild.RebuildCommand;
+import io.mqcontroller.mqctl.group.scaling.AddGroupCommand;
+import io.mqcontroller.mqctl.group.scaling.RetireGroupCommand;
 import io.mqcontroller.mqctl.group.truncated.TruncatedCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
@@ -32,9 +35,12 @@ import picocli.CommandLine.Parameters;
             TruncatedCommand.class,
             GroupCommand.Clean.class,
             ReplaceReplicaCommand.class,
+            RebuildCommand.class,
+            AddGroupCommand.class,
+            RetireGroupCommand.class,
             ExpectCommand.class
         },
-        description = "Shows broker groups, elects and switches masters, and repairs and removes replicas.")
+        description = "Shows, adds and retires broker groups, switches masters, and repairs replicas.")
 public final class GroupCommand extends CommandGroup {
     public static final String GROUP =
             "The group's name. Use CLUSTER/GROUP if several clusters have a group of this name.";

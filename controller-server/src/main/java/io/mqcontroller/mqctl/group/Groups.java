@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.proto.controller.AnnounceRequest;
 import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.Eligibility;
@@ -8,6 +9,7 @@ import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.OperatorRequest;
+import io.mqcontroller.proto.controller.Procedure;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
@@ -58,6 +60,14 @@ public final class Groups {
         return found.get(0);
     }
 
+    /** Has the controllers check the operator's role, and record a procedure that does not otherwise pass through them. */
+    public static void announce(Controllers controllers, GroupName group, Procedure procedure) throws CallException {
+        controllers.askLeader(false, () -> ClientFrame.newBuilder()
+                .setOperator(OperatorRequest.newBuilder()
+                        .setAnnounce(
+                                AnnounceRequest.newBuilder().setGroup(group).setProcedure(procedure))));
+    }
+
     public static String name(GroupName group) {
         return group.getCluster() + "/" + group.getBrokerName();
     }
@@ -80,7 +90,7 @@ public final class Groups {
                 .collect(Collectors.joining("; "));
     }
 
-    static String unknownReplica(GroupDetails group, long id) {
+    public static String unknownReplica(GroupDetails group, long id) {
         String name = name(group.getGroup());
         return "replica " + id + " is not registered; \"mqctl group describe " + name + "\" lists the replicas";
     }

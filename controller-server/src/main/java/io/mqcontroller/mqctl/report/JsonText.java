@@ -15,7 +15,7 @@ public final class JsonText {
 
     private JsonText() {}
 
-    static String of(Map<String, Object> fields) {
+    public static String of(Map<String, Object> fields) {
         StringWriter text = new StringWriter();
         DefaultPrettyPrinter pretty = new DefaultPrettyPrinter();
         pretty.indentArraysWith(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);

@@ -232,6 +232,7 @@ public final class SnapshotCommand extends CommandGroup {
                 throw new CallException(ExitCode.PRECONDITION, hindrance.get());
             }
             if (!dryRun) {
+                session().waiting().say("writing " + RestoredStore.storeOf(config));
                 make(config, snapshot);
             }
             Path store = RestoredStore.storeOf(config);

@@ -68,8 +68,8 @@ public final class UpgradeCheck {
             findings.add(Finding.stop(
                     name,
                     "the store is in DLedger format, which controller mode cannot read: its messages would be missing",
-                    "disable writes, wait until all messages are consumed, move the store aside, and copy only"
-                            + " config/topics.json and config/subscriptionGroup.json into a new store"));
+                    "start a new group beside it, and move the applications with mqctl group add and"
+                            + " mqctl group retire"));
             return;
         }
         findings.add(Finding.ok(

@@ -90,6 +90,7 @@ final class ClientRights {
                     COMPARE_LOGS,
                     COMMIT_NOTHING,
                     DISMISS_LOSS,
+                    ANNOUNCE,
                     PAUSE_ELECTIONS -> Right.OPERATE;
             case TRUNCATION ->
                 request.getTruncation().getRequest().getAction() == TruncationAction.TRUNCATION_ACTION_LIST

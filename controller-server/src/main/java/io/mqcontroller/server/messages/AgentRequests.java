@@ -44,6 +44,7 @@ import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
+import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
@@ -287,11 +288,11 @@ public final class AgentRequests {
         return new ReplicaRef(groupRef(request.getGroup()), id("broker_id", request.getBrokerId()));
     }
 
-    /** Whether the request leaves the truncated messages as they are. Only a resend has a dry run. */
+    /** Whether the request leaves the truncated messages as they are. Only a resend and a rebuild have a dry run. */
     public static boolean onlyReads(TruncationRequest request) {
         return switch (request.getAction()) {
             case TRUNCATION_ACTION_LIST, TRUNCATION_ACTION_SHOW, TRUNCATION_ACTION_EXPORT -> true;
-            case TRUNCATION_ACTION_RESEND -> request.getDryRun();
+            case TRUNCATION_ACTION_RESEND, TRUNCATION_ACTION_REBUILD -> request.getDryRun();
             case TRUNCATION_ACTION_DISMISS, TRUNCATION_ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
         };
     }
@@ -306,10 +307,15 @@ public final class AgentRequests {
                     case TRUNCATION_ACTION_EXPORT -> "export";
                     case TRUNCATION_ACTION_RESEND -> "resend";
                     case TRUNCATION_ACTION_DISMISS -> "dismiss";
+                    case TRUNCATION_ACTION_REBUILD -> "rebuild";
                     case TRUNCATION_ACTION_UNSPECIFIED, UNRECOGNIZED ->
-                        throw new BadRequestException("action must be LIST, SHOW, EXPORT, RESEND or DISMISS");
+                        throw new BadRequestException("action must be LIST, SHOW, EXPORT, RESEND, DISMISS or REBUILD");
                 };
-        return cut(action + (request.getDryRun() ? " (dry run)" : "") + " truncated messages of replica "
+        action += request.getDryRun() ? " (dry run)" : "";
+        if (request.getAction() == TruncationAction.TRUNCATION_ACTION_REBUILD) {
+            return action + " replica " + relayed.getBrokerId();
+        }
+        return cut(action + " truncated messages of replica "
                 + relayed.getBrokerId() + ": " + request.getId()
                 + (request.getTopicsCount() == 0 ? "" : ", topics " + request.getTopicsList()));
     }

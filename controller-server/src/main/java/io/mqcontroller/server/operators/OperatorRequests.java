@@ -6,6 +6,7 @@ import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.AnnounceRequest;
 import io.mqcontroller.proto.controller.CleanGroupReply;
 import io.mqcontroller.proto.controller.CommitNothingReply;
 import io.mqcontroller.proto.controller.ConfigChangeReply;
@@ -129,12 +130,28 @@ public final class OperatorRequests {
                                 (frame, committed) -> frame.setOperator(OperatorReply.newBuilder()
                                         .setCommitNothing(CommitNothingReply.getDefaultInstance()))));
             case PAUSE_ELECTIONS -> pause(requests.pauseElections(request.getPauseElections()));
+            case ANNOUNCE -> announce(request.getAnnounce(), requests);
             case DISMISS_LOSS -> dismiss(request.getDismissLoss(), requests);
             case TRUNCATION -> throw new IllegalArgumentException("a truncation request is relayed to an agent");
             case KIND_NOT_SET ->
                 CompletableFuture.completedFuture(Replies.failed(
                         StatusCode.UNSUPPORTED, "this version does not support the request; upgrade the controllers"));
         };
+    }
+
+    private CompletionStage<ServerFrame.Builder> announce(AnnounceRequest request, AgentRequests requests)
+            throws BadRequestException {
+        String what =
+                switch (request.getProcedure()) {
+                    case PROCEDURE_ADD_GROUP -> "add the group";
+                    case PROCEDURE_RETIRE_GROUP -> "retire the group";
+                    case PROCEDURE_CANCEL_RETIREMENT -> "cancel the retirement";
+                    case PROCEDURE_REBUILD_STOPPED_REPLICA -> "rebuild a stopped replica";
+                    case PROCEDURE_UNSPECIFIED, UNRECOGNIZED ->
+                        throw new BadRequestException("unknown procedure; upgrade the controllers");
+                };
+        actions.announced(requests.group(request.getGroup()), what, requests.remote());
+        return done(OperatorReply.newBuilder());
     }
 
     /** Passes a request on to the leader, for a tool that does not reach it. */

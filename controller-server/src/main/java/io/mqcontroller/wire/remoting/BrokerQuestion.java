@@ -1,15 +1,7 @@
 package io.mqcontroller.wire.remoting;
 
-import io.mqcontroller.wire.MalformedFrameException;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.UnknownHostException;
+import javax.net.SocketFactory;
 
 /** Asks a running broker of any release for its configuration or state, as {@code mqadmin} does. Read-only. */
 public enum BrokerQuestion {
@@ -34,43 +26,16 @@ public enum BrokerQuestion {
      * @throws IOException also if the broker refuses, or if what answers is none
      */
     public byte[] ask(String host, int port, int timeoutMs) throws IOException {
-        InetSocketAddress address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) {
-            throw new UnknownHostException("unknown host " + host);
-        }
-        try (Socket socket = new Socket()) {
-            socket.connect(address, timeoutMs);
-            socket.setSoTimeout(timeoutMs);
-            ByteBuf request = FrameWriter.write(
-                    UnpooledByteBufAllocator.DEFAULT,
-                    HeaderType.JSON,
-                    Answer.of(requestCode, ""),
-                    requestCode,
-                    FrameWriter.REQUEST);
-            socket.getOutputStream().write(ByteBufUtil.getBytes(request));
-            return answer(socket.getInputStream());
-        } catch (MalformedFrameException e) {
-            throw new IOException("the server at that address is not a broker: " + e.getMessage(), e);
+        try (BlockingConnection broker = new BlockingConnection(host, port, SocketFactory.getDefault(), timeoutMs)) {
+            BlockingConnection.Response response = broker.call(request());
+            if (response.code() != ResponseCode.SUCCESS) {
+                throw new IOException("the broker rejected the request with code " + response.code());
+            }
+            return response.body();
         }
     }
 
-    private byte[] answer(InputStream in) throws IOException, MalformedFrameException {
-        FrameReader reader = new FrameReader();
-        ByteBuf received = Unpooled.buffer();
-        byte[] piece = new byte[8192];
-        while (true) {
-            int length = in.read(piece);
-            if (length < 0) {
-                throw new IOException("the connection was closed without a response");
-            }
-            received.writeBytes(piece, 0, length);
-            IncomingFrame frame = reader.read(received, FrameReader.MAX_FRAME_BYTES);
-            if (frame != null && frame.isResponse() && frame.opaque() == requestCode) {
-                if (frame.code() != ResponseCode.SUCCESS) {
-                    throw new IOException("the broker rejected the request with code " + frame.code());
-                }
-                return ByteBufUtil.getBytes(frame.body());
-            }
-        }
+    public Answer request() {
+        return Answer.of(requestCode, "");
     }
 }

@@ -1,10 +1,7 @@
 package io.mqcontroller.wire.remoting;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -21,7 +18,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class RequestSignature {
     private static final String ALGORITHM = "HmacSHA1";
-    private static final int BINARY_FIXED_BYTES = 2 + 1 + 2 + 4 + 4;
 
     private RequestSignature() {}
 
@@ -42,7 +38,7 @@ public final class RequestSignature {
             return false;
         }
         try {
-            String expected = of(fields(frame), ByteBufUtil.getBytes(frame.body()), secretKey);
+            String expected = of(HeaderTexts.of(frame).fields(), ByteBufUtil.getBytes(frame.body()), secretKey);
             return MessageDigest.isEqual(
                     expected.getBytes(StandardCharsets.US_ASCII),
                     frame.text(Field.SIGNATURE).getBytes(StandardCharsets.UTF_8));
@@ -64,54 +60,5 @@ public final class RequestSignature {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
         }
-    }
-
-    /** All fields as they came, known here or not. */
-    private static SortedMap<String, String> fields(IncomingFrame frame) throws IOException {
-        SortedMap<String, String> fields = new TreeMap<>();
-        if (frame.headerType() == HeaderType.JSON) {
-            readJson(frame, fields);
-        } else {
-            readBinary(frame, fields);
-        }
-        return fields;
-    }
-
-    private static void readJson(IncomingFrame frame, SortedMap<String, String> fields) throws IOException {
-        try (JsonParser json = Json.parser(frame.header(), 0, frame.headerLength())) {
-            json.nextToken();
-            for (String member = json.nextFieldName(); member != null; member = json.nextFieldName()) {
-                JsonToken value = json.nextToken();
-                if (!member.equals("extFields") || value != JsonToken.START_OBJECT) {
-                    json.skipChildren();
-                    continue;
-                }
-                for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-                    if (json.nextToken().isScalarValue()) {
-                        fields.put(name, json.getText());
-                    } else {
-                        json.skipChildren();
-                    }
-                }
-            }
-        }
-    }
-
-    /** Whoever got here has read the header once, so that all lengths in it are right. */
-    private static void readBinary(IncomingFrame frame, SortedMap<String, String> fields) {
-        ByteBuffer header = ByteBuffer.wrap(frame.header(), 0, frame.headerLength());
-        header.position(BINARY_FIXED_BYTES);
-        text(header, header.getInt());
-        header.getInt();
-        while (header.hasRemaining()) {
-            String name = text(header, header.getShort());
-            fields.put(name, text(header, header.getInt()));
-        }
-    }
-
-    private static String text(ByteBuffer header, int length) {
-        byte[] bytes = new byte[length];
-        header.get(bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
     }
 }

@@ -6,9 +6,13 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Host;
+import io.mqcontroller.it.operator.AdminSession;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Patience;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.SocketFactory;
@@ -69,6 +73,23 @@ public final class ReferenceCluster implements AutoCloseable {
         return security.orElseThrow().standbyController(this, id, host);
     }
 
+    /** Prepares a group of unmodified brokers without controllers, with this cluster's name server, certificate and administrator. */
+    public TestCluster prepareUnmanagedGroup(TestCluster.Builder builder) {
+        TestCluster group = builder.agents(0)
+                .brokerKey("enableControllerMode", "false")
+                .brokerKey("brokerId", "0")
+                .brokerKey("brokerRole", "ASYNC_MASTER")
+                .beside(servers);
+        security.ifPresent(files -> group.brokers().forEach(files::secure));
+        return group;
+    }
+
+    /** Starts {@code mqadmin} as the administrator. */
+    public AdminSession mqadmin() {
+        return new AdminSession(
+                Checkout.NEWEST_RELEASE, servers.folder(), servers.nameServer().address(), adminClientOptions());
+    }
+
     public List<Broker> slaves() {
         Broker master = servers.master();
         return servers.brokers().stream().filter(broker -> broker != master).toList();
@@ -100,24 +121,50 @@ public final class ReferenceCluster implements AutoCloseable {
 
     /** Starts an application. In a secured cluster it gets a user that may use only its topics. */
     public ReferenceApplication startApplication(String name, List<String> jvmOptions) {
+        return startApplication(servers, name, jvmOptions);
+    }
+
+    public ReferenceApplication startApplication(TestCluster group, String name, List<String> jvmOptions) {
         List<String> options = new ArrayList<>(jvmOptions);
         security.ifPresent(files -> options.addAll(files.applicationOptions(name)));
-        return ReferenceApplication.start(servers, name, options);
+        return ReferenceApplication.start(group, name, options);
     }
 
     /** Runs {@code mqctl} as the operator, and returns its output. The command must succeed. */
     public String mqctl(String... arguments) {
+        return mqctl(0, arguments).output();
+    }
+
+    public OperatorCommand.Result mqctl(int expectedExitCode, String... arguments) {
+
+        OperatorCommand.Result result = new OperatorCommand(
+                        servers.folder(), servers.controllers().addresses().replace(';', ','))
+                .runWithin(COMMAND_TIMEOUT_S, asOperator(arguments).toArray(new String[0]));
+        if (result.exitCode() != expectedExitCode) {
+            throw new AssertionError("mqctl " + String.join(" ", arguments) + ": " + result + servers.describe());
+        }
+        return result;
+    }
+
+    /** Starts {@code mqctl} as a process that a test can kill. */
+    public ManagedProcess startMqctl(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Checkout.root().resolve("bin/mqctl").toString(),
+                "--endpoints=" + servers.controllers().addresses()));
+        command.addAll(asOperator(arguments));
+        return ManagedProcess.start(
+                "mqctl",
+                servers.folder(),
+                command,
+                Map.of("MQCTL_CACHE", servers.folder().toString()));
+    }
+
+    private List<String> asOperator(String... arguments) {
         List<String> words =
                 new ArrayList<>(security.map(SecurityFiles::mqctlOptions).orElse(List.of()));
         words.add("--timeout=" + Patience.of(10).toSeconds() + "s");
         words.addAll(List.of(arguments));
-        OperatorCommand.Result result = new OperatorCommand(
-                        servers.folder(), servers.controllers().addresses().replace(';', ','))
-                .runWithin(COMMAND_TIMEOUT_S, words.toArray(new String[0]));
-        if (result.exitCode() != 0) {
-            throw new AssertionError("mqctl " + String.join(" ", arguments) + ": " + result + servers.describe());
-        }
-        return result.output();
+        return words;
     }
 
     @Override

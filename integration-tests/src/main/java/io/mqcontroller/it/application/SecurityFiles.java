@@ -22,6 +22,7 @@ import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,8 @@ final class SecurityFiles {
 
     private final Path directory;
     private final Path operator;
+    private final Map<String, String> brokerKeys = new HashMap<>();
+    private String brokerOption = "";
 
     private SecurityFiles(Path directory) {
         this.directory = directory;
@@ -115,13 +118,16 @@ final class SecurityFiles {
 
     private void secureBrokers(TestCluster cluster, Path template) {
         String group = "group-" + Broker.CLUSTER + "-" + cluster.groupName();
-        Map<String, String> added = Folders.readProperties(directory.resolve(group + "/broker.conf"));
+        brokerKeys.putAll(Folders.readProperties(directory.resolve(group + "/broker.conf")));
         // The template has the first broker's addresses and paths.
-        added.entrySet().removeAll(Folders.readProperties(template).entrySet());
-        for (Broker broker : cluster.brokers()) {
-            added.forEach(broker::configure);
-            broker.addJvmOption(value(group + "/broker.env", "JAVA_OPT_EXT"));
-        }
+        brokerKeys.entrySet().removeAll(Folders.readProperties(template).entrySet());
+        brokerOption = value(group + "/broker.env", "JAVA_OPT_EXT");
+        cluster.brokers().forEach(this::secure);
+    }
+
+    void secure(Broker broker) {
+        brokerKeys.forEach(broker::configure);
+        broker.addJvmOption(brokerOption);
     }
 
     /** The options with which {@code mqctl} acts as the operator. */

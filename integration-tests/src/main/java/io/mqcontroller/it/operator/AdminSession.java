@@ -19,6 +19,10 @@ public final class AdminSession implements AutoCloseable {
     private int read;
 
     public AdminSession(String version, Path folder, String nameServer) {
+        this(version, folder, nameServer, List.of());
+    }
+
+    public AdminSession(String version, Path folder, String nameServer, List<String> jvmOptions) {
         this.nameServer = nameServer;
         process = ManagedProcess.start(
                 "mqadmin",
@@ -26,7 +30,7 @@ public final class AdminSession implements AutoCloseable {
                 ApacheCommand.driver(
                         version,
                         folder.resolve("home-mqadmin"),
-                        "-Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                        "-Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 " + String.join(" ", jvmOptions),
                         "admin"),
                 Map.of());
     }

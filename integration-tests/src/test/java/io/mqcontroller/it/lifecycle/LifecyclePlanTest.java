@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.proto.config.BrokerState;
 import io.mqcontroller.it.lifecycle.Step.Kind;
+import io.mqcontroller.proto.config.BrokerState;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

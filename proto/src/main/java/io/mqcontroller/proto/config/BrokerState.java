@@ -82,7 +82,8 @@ public enum BrokerState {
     IDENTITY(LOCAL, "brokerIdentity", ""),
     RECOVERY_CHECKPOINT(LOCAL, "checkpoint", ""),
     PROCESS_FILES(LOCAL, "abort lock companion agent-probe", ""),
-    TRUNCATED_MESSAGES(LOCAL, "cut-off", ""),
+    /** Saved tails, and the stores that rebuilds have set aside. A rebuild keeps them. */
+    TRUNCATED_MESSAGES(LOCAL, "cut-off set-aside", ""),
     ACK_WATERMARK(LOCAL, "ackWatermark", ""),
     LOG_COMPARISON(LOCAL, "logChecksums logComparison", ""),
     /** A truncation writes it again. */

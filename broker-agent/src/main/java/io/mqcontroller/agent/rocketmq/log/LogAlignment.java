@@ -18,8 +18,7 @@ import java.util.OptionalLong;
  */
 public final class LogAlignment {
     private static final long NOT_PROVEN = -1;
-    private static final String REBUILD =
-            "move its storePathRootDir and storePathCommitLog aside as in the runbook rebuild-replica";
+    private static final String REBUILD = "run mqctl group rebuild as in the runbook rebuild-replica";
 
     private final OwnLog mine;
     private final List<Start> myEpochs;

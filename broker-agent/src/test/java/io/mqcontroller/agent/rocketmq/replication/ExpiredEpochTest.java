@@ -93,6 +93,7 @@ class ExpiredEpochTest extends StoreScenario {
                 level -> 0,
                 old.roles()::alignedEpoch,
                 () -> settings,
+                null,
                 new PrintingListener()))) {
             service.start();
             StoreReplica.within("the tails are counted")

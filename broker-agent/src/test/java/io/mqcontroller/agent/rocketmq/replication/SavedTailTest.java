@@ -64,7 +64,7 @@ class SavedTailTest extends StoreScenario {
         Path saved = folder.resolve("1/cut-off");
         Durability settings = new Durability(allAck, false, 1, 1, true, 72, false, false, List.of());
         try (TruncationService service = new TruncationService(new TruncationService.Host(
-                saved, null, level -> 0, old.roles()::alignedEpoch, () -> settings, new PrintingListener()))) {
+                saved, null, level -> 0, old.roles()::alignedEpoch, () -> settings, null, new PrintingListener()))) {
             service.start();
             StoreReplica.within("the tail is counted")
                     .until(() -> service.report().getCountedEpoch() == 2);

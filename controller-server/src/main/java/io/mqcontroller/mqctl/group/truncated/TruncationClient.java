@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Sends paged requests about saved tails to a replica's agent, through the leader. */
-final class TruncationClient {
+public final class TruncationClient {
     /** For so long the leader waits for an agent. */
     private static final Duration RELAY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -35,7 +35,7 @@ final class TruncationClient {
         boolean accept(TruncationResponse page) throws CallException;
     }
 
-    TruncationClient(Session session) throws CallException {
+    public TruncationClient(Session session) throws CallException {
         this.session = session;
         controllers = session.controllers(RELAY_TIMEOUT);
     }
@@ -80,17 +80,7 @@ final class TruncationClient {
     private void ask(GroupName group, long brokerId, TruncationRequest.Builder request, Pages pages)
             throws CallException {
         while (true) {
-            ReplicaTruncationRequest relayed = ReplicaTruncationRequest.newBuilder()
-                    .setGroup(group)
-                    .setBrokerId(brokerId)
-                    .setRequest(request)
-                    .build();
-            // Every request is safe to repeat, so a lost response is retried.
-            OperatorReply reply = controllers
-                    .askLeader(false, () -> ClientFrame.newBuilder()
-                            .setOperator(OperatorRequest.newBuilder().setTruncation(relayed)))
-                    .getOperator();
-            TruncationResponse page = reply.getTruncation();
+            TruncationResponse page = askOnce(group, brokerId, request);
             boolean wanted = pages.accept(page);
             if (!page.getError().isEmpty()) {
                 throw new CallException(ExitCode.FAILED, "replica " + brokerId + ": " + page.getError());
@@ -99,5 +89,20 @@ final class TruncationClient {
             }
             request.setPosition(page.getNextPosition()).setBodyOffset(page.getNextBodyOffset());
         }
+    }
+
+    public TruncationResponse askOnce(GroupName group, long brokerId, TruncationRequest.Builder request)
+            throws CallException {
+        ReplicaTruncationRequest relayed = ReplicaTruncationRequest.newBuilder()
+                .setGroup(group)
+                .setBrokerId(brokerId)
+                .setRequest(request)
+                .build();
+        // Every request is safe to repeat, so a lost response is retried.
+        OperatorReply reply = controllers
+                .askLeader(false, () -> ClientFrame.newBuilder()
+                        .setOperator(OperatorRequest.newBuilder().setTruncation(relayed)))
+                .getOperator();
+        return reply.getTruncation();
     }
 }

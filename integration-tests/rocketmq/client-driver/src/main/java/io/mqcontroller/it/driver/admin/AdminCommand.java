@@ -1,5 +1,6 @@
 package io.mqcontroller.it.driver.admin;
 
+import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -13,7 +14,7 @@ public final class AdminCommand {
     public static void run() throws Exception {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
-            MQAdminStartup.main(line.split("\t"));
+            MQAdminStartup.main0(line.split("\t"), Credentials.hook());
             System.err.flush();
             CommandReport.line("\nEND");
         }

@@ -1,0 +1,59 @@
+package io.mqcontroller.agent.truncation;
+
+import io.mqcontroller.proto.config.StoreSetAside;
+import io.mqcontroller.proto.controller.TruncationRequest;
+import io.mqcontroller.proto.controller.TruncationResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves an operator's request to rebuild this slave: records it in the store, and ends the broker for its supervisor to restart. */
+@NullMarked
+public final class RebuildRequests {
+    private final StoreSetAside store;
+    private final BooleanSupplier isMaster;
+    private final Runnable restart;
+
+    /** The old store, from the start that set it aside until this replica has caught up. */
+    private volatile Optional<Path> running;
+
+    /** @param restart must not block */
+    public RebuildRequests(
+            StoreSetAside store, Optional<Path> setAsideAtStart, BooleanSupplier isMaster, Runnable restart) {
+        this.store = store;
+        this.isMaster = isMaster;
+        this.restart = restart;
+        running = setAsideAtStart;
+    }
+
+    public void onCaughtUp() {
+        running = Optional.empty();
+    }
+
+    /** Blocks on the disk. */
+    public TruncationResponse serve(TruncationRequest request) {
+        TruncationResponse.Builder response = TruncationResponse.newBuilder().setComplete(true);
+        Optional<Path> earlier = running;
+        if (earlier.isPresent()) {
+            return response.setRebuilding(true)
+                    .setSetAsideDirectory(earlier.get().toString())
+                    .build();
+        } else if (isMaster.getAsBoolean()) {
+            return response.setError("it has become master; switch over first").build();
+        }
+        try {
+            Path directory = store.plan(request.getMasterLogBytes(), Instant.now());
+            if (!request.getDryRun()) {
+                store.request(directory);
+                restart.run();
+            }
+            return response.setSetAsideDirectory(directory.toString()).build();
+        } catch (IOException e) {
+            return response.setError("cannot set the store aside: " + e.getMessage())
+                    .build();
+        }
+    }
+}

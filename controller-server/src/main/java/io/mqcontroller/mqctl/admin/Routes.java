@@ -1,0 +1,97 @@
+package io.mqcontroller.mqctl.admin;
+
+import io.mqcontroller.wire.client.CallException;
+import io.mqcontroller.wire.client.Endpoint;
+import io.mqcontroller.wire.client.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Holds what a name server knows, which includes the groups that have no controller.
+ *
+ * @param pinnedQueues by topic, the groups to which {@code mqadmin updateOrderConf} sends producers whatever the permissions
+ */
+public record Routes(List<Group> groups, Map<String, Set<String>> pinnedQueues) {
+    private static final int QUERY_NOT_FOUND = 22;
+
+    public record Group(String cluster, String name, Optional<Endpoint> master, List<Endpoint> slaves) {
+        public boolean isNamed(String text) {
+            return text.equals(name) || text.equals(toString());
+        }
+
+        public Endpoint masterOrThrow() throws CallException {
+            return master.orElseThrow(() -> new CallException(
+                    ExitCode.UNAVAILABLE, "the name server lists no master of " + this + "; check its brokers"));
+        }
+
+        @Override
+        public String toString() {
+            return cluster + "/" + name;
+        }
+    }
+
+    /** Asks the first name server that responds. */
+    public static Routes read(AdminClient client, List<Endpoint> nameServers) throws CallException {
+        CallException failure =
+                new CallException(ExitCode.USAGE, "the name servers are unknown; give --namesrv HOST:PORT");
+        for (Endpoint server : nameServers) {
+            try {
+                return new Routes(groups(client, server), pinnedQueues(client, server));
+            } catch (CallException e) {
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    private static List<Group> groups(AdminClient client, Endpoint server) throws CallException {
+        JsonObject table = client.object(server, AdminRequest.GET_BROKER_CLUSTER_INFO.request())
+                .object("brokerAddrTable");
+        List<Group> groups = new ArrayList<>();
+        for (String name : table.names()) {
+            JsonObject addresses = table.object(name).object("brokerAddrs");
+            Map<String, Endpoint> byId = new TreeMap<>();
+            for (String id : addresses.names()) {
+                byId.put(id, Endpoint.parse(addresses.text(id)));
+            }
+            Optional<Endpoint> master = Optional.ofNullable(byId.remove("0"));
+            groups.add(new Group(table.object(name).text("cluster"), name, master, List.copyOf(byId.values())));
+        }
+        return groups;
+    }
+
+    private static Map<String, Set<String>> pinnedQueues(AdminClient client, Endpoint server) throws CallException {
+        JsonObject table = client.object(
+                        server,
+                        AdminRequest.GET_KVLIST_BY_NAMESPACE.request().with("namespace", "ORDER_TOPIC_CONFIG"),
+                        QUERY_NOT_FOUND)
+                .object("table");
+        Map<String, Set<String>> pinned = new TreeMap<>();
+        // A value has the form broker-a:8;broker-b:8.
+        table.names()
+                .forEach(topic ->
+                        pinned.put(topic, Set.copyOf(List.of(table.text(topic).split(":\\d+;?")))));
+        return pinned;
+    }
+
+    public Group named(String name) throws CallException {
+        return groups.stream()
+                .filter(group -> group.isNamed(name))
+                .findFirst()
+                .orElseThrow(() -> new CallException(
+                        ExitCode.UNAVAILABLE,
+                        "the name server lists no running group \"" + name
+                                + "\"; check the name, or start its brokers"));
+    }
+
+    /** The other groups of its cluster. */
+    public List<Group> peersOf(Group group) {
+        return groups.stream()
+                .filter(other -> other.cluster.equals(group.cluster) && !other.equals(group))
+                .toList();
+    }
+}

@@ -1,0 +1,73 @@
+package io.mqcontroller.mqctl.group.rebuild;
+
+import io.mqcontroller.controller.state.Explanation;
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.mqctl.group.GroupReports;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.LogState;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides whether a group can do without the store of one replica. */
+record RebuildRules(GroupDetails group, ReplicaDetails replica) {
+    private static final Set<String> DIVERGED =
+            Set.of(Explanation.Why.OTHER_MESSAGES.name(), Explanation.Why.LOG_LONGER.name());
+
+    /** @param mayLose whether the operator gives up the messages that only this store has */
+    Optional<String> obstacle(boolean mayLose) {
+        if (replica.getBrokerId() == group.getMaster()) {
+            return Optional.of("it is the master; switch over first");
+        }
+        Optional<ReplicaDetails> live = GroupReports.masterOf(group).filter(ReplicaDetails::getAlive);
+        if (live.isEmpty()
+                || group.getAssessment().getProblemsList().contains(GroupProblem.Reason.MASTER_NOT_CONFIRMED.name())) {
+            return Optional.of(
+                    "the group has no working master, and may need this store; see the runbook BrokerGroupWithoutMaster");
+        }
+        ReplicaDetails master = live.get();
+        long others = group.getReplicasList().stream()
+                .filter(other -> isLiveMember(other) && !other.equals(replica))
+                .count();
+        if (isLiveMember(replica) && others < master.getDurability().getMinInSyncReplicas()) {
+            return Optional.of(
+                    "the group would fall below minInSyncReplicas and reject sends; bring another replica in sync first");
+        }
+        return mayLose
+                ? Optional.empty()
+                : whyOnlyCopy(master)
+                        .map(reason -> "its store may have the only copy of some messages, because " + reason
+                                + "; see \"mqctl group describe\", and add --may-lose if consumers do not need them");
+    }
+
+    private Optional<String> whyOnlyCopy(ReplicaDetails master) {
+        if (master.getLacksBacklog()) {
+            return Optional.of("the master's commit log begins after unconsumed messages");
+        } else if (!master.getUnfit().isEmpty() || master.getLogComparison().getState() == LogState.LOG_DAMAGED) {
+            return Optional.of("the master's store is not intact");
+        } else if (group.getLossesList().stream()
+                .anyMatch(loss -> loss.getState().equals("OPEN") && !loss.hasTruncation())) {
+            return Optional.of("the group has a loss whose messages are not saved yet");
+        }
+        boolean withoutEpochs = replica.getLastEpoch() <= 0 && replica.getMaxOffset() > 0;
+        boolean diverged = withoutEpochs
+                || replica.getLag().getAheadBytes() > 0
+                || DIVERGED.contains(replica.getNotInSyncReason().getCode())
+                || (!replica.getAlive() && replica.getKnownMaxOffset() > master.getMaxOffset());
+        return diverged && !isLiveMember(replica)
+                ? Optional.of("its commit log differs from the master's")
+                : Optional.empty();
+    }
+
+    private boolean isLiveMember(ReplicaDetails candidate) {
+        return candidate.getAlive() && group.getSyncStateSetList().contains(candidate.getBrokerId());
+    }
+
+    /** 0 if the master does not report where its log begins. */
+    long masterLogBytes() {
+        return GroupReports.masterOf(group)
+                .filter(ReplicaDetails::hasMinOffset)
+                .map(master -> master.getMaxOffset() - master.getMinOffset())
+                .orElse(0L);
+    }
+}

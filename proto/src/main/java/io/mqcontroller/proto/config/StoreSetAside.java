@@ -1,0 +1,152 @@
+package io.mqcontroller.proto.config;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Empties a broker store for a rebuild, by renaming its files into a directory within it. The store's own directory stays, because it
+ * can be a mount point. A marker records the decision first, so that an interrupted move is completed before the store is opened.
+ */
+@NullMarked
+public record StoreSetAside(StoreFiles store) {
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
+                    "'set-aside-'yyyyMMdd-HHmmss-SSS", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    private static final String MARKER = ".pending";
+
+    /** An unmodified slave does not replicate users and ACLs. */
+    private static final Set<BrokerState> KEPT = EnumSet.of(
+            BrokerState.IDENTITY,
+            BrokerState.TRUNCATED_MESSAGES,
+            BrokerState.PROCESS_FILES,
+            BrokerState.RUNTIME_SETTINGS,
+            BrokerState.USERS,
+            BrokerState.ACLS);
+
+    /** The directory of a move that was requested and is not complete. */
+    public Optional<Path> pending() {
+        return StoreFiles.list(
+                        store.root(),
+                        file -> name(file).startsWith("set-aside-")
+                                && name(file).endsWith(MARKER))
+                .stream()
+                .findFirst()
+                .map(marker -> marker.resolveSibling(name(marker).replace(MARKER, "")));
+    }
+
+    /**
+     * Returns the directory for the old store. Changes nothing.
+     *
+     * @throws IOException if the disks cannot hold a second commit log of this size
+     */
+    public Path plan(long logBytes, Instant now) throws IOException {
+        Set<FileStore> disks = new HashSet<>();
+        for (Path log : store.commitLogs()) {
+            disks.add(Files.getFileStore(Files.exists(log) ? log : store.root()));
+        }
+        long free = 0;
+        for (FileStore disk : disks) {
+            // RocketMQ stops writing at 90% of the space that is not reserved for root.
+            long capacity = disk.getTotalSpace() - disk.getUnallocatedSpace() + disk.getUsableSpace();
+            free += Math.max(0, disk.getUsableSpace() - capacity / 10);
+        }
+        if (free < logBytes) {
+            throw new IOException("the master's commit log needs " + (logBytes >> 20) + " MiB, but only " + (free >> 20)
+                    + " MiB are usable beside the old store in " + store.root()
+                    + "; enlarge the disk, or stop the broker and move its commit log to another disk");
+        }
+        return pending().orElse(store.root().resolve(NAME.format(now)));
+    }
+
+    /** Durable on return. The store may be open. */
+    public void request(Path directory) throws IOException {
+        Files.write(markerOf(directory), new byte[0]);
+        sync(store.root());
+    }
+
+    /** Carries out a requested move, and returns its directory. The store must be closed. Files that no broker wrote stay. */
+    public Optional<Path> complete() throws IOException {
+        Optional<Path> pending = pending();
+        if (pending.isEmpty()) {
+            return pending;
+        }
+        Path directory = pending.get();
+        List<Path> separateLogs = new ArrayList<>();
+        for (Path log : store.commitLogs()) {
+            if (Files.exists(log) && !isPlainDefault(log)) {
+                separateLogs.add(log);
+                move(log, file -> name(file).matches("[0-9]{20}"), log.resolve(name(directory)));
+            }
+        }
+        Path epochs = Objects.requireNonNull(store.epochs().toAbsolutePath().getParent());
+        move(
+                epochs,
+                file -> name(file).matches(Pattern.quote(name(store.epochs())) + "(\\..*)?"),
+                epochs.resolve(name(directory)));
+        move(
+                store.root(),
+                file -> isReplaced(file) && separateLogs.stream().noneMatch(log -> log.startsWith(file)),
+                directory);
+        move(store.config(), this::isReplaced, directory.resolve("config"));
+        Files.delete(markerOf(directory));
+        sync(store.root());
+        return pending;
+    }
+
+    /** A commit log elsewhere must stay on its own disk. */
+    private boolean isPlainDefault(Path log) throws IOException {
+        return log.equals(store.root().resolve("commitlog"))
+                && !Files.isSymbolicLink(log)
+                && Files.getFileStore(log).equals(Files.getFileStore(store.root()));
+    }
+
+    private boolean isReplaced(Path file) {
+        return file.equals(store.abortMarker())
+                || BrokerState.ofFile(store.root().relativize(file))
+                        .filter(item -> !KEPT.contains(item))
+                        .isPresent();
+    }
+
+    private static void move(Path from, Predicate<Path> chosen, Path to) throws IOException {
+        List<Path> files = StoreFiles.list(from, chosen);
+        if (!files.isEmpty()) {
+            Files.createDirectories(to);
+            for (Path file : files) {
+                Files.move(file, to.resolve(name(file)));
+            }
+            sync(to);
+            sync(from);
+        }
+    }
+
+    private static Path markerOf(Path directory) {
+        return directory.resolveSibling(name(directory) + MARKER);
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory)) {
+            channel.force(true);
+        }
+    }
+}

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.reference;
 
+import io.mqcontroller.it.manual.ManualPage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +28,11 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @Tag("nightly")
 class DledgerMigrationIT {
-    @Test
+    private static final String ADD = "add-a-group";
+private static final String RETIRE = "retire-a-group";
+private static final String ORDERED = "--ordered=shop-ordered";
+
+@Test
     void nothingIsLost() throws IOException {
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(ReferenceCluster.recommended()
                         .longTimeouts()
@@ -40,15 +45,16 @@ class DledgerMigrationIT {
             long beginMs = System.currentTimeMillis();
 
             String preview =
-                    cluster.mqctl(4, "group", "add", "new", "--dry-run").output();
+                    cluster.mqctl(4, step(ADD, 0, "new")).output();
             assertTrue(preview.matches("(?s).*shop-ordered +skip: ordered.*would reject shop.*"), preview);
             GroupOperator.followAdvice(preview, admin);
-            cluster.mqctl("group", "add", "new", "--yes", "--ordered=shop-ordered");
+            cluster.mqctl(step(ADD, 1, "new", ORDERED));
 
-            String remains = cluster.mqctl("group", "retire", "old", "--yes", "--ordered=shop-ordered");
+            cluster.mqctl(4, step(RETIRE, 0, "old"));
+String remains = cluster.mqctl(step(RETIRE, 1, "old", ORDERED));
             System.out.println(remains);
             assertTrue(Stream.of("backlog", "delayed", "timed", "half").allMatch(remains::contains), remains);
-            cluster.mqctl("group", "retire", "old", "--yes", "--wait=7m", "--exec", GroupOperator.stopCommand(old));
+            cluster.mqctl(step(RETIRE, 2, "old", GroupOperator.stopCommand(old)));
             old.brokers().forEach(broker -> broker.process().awaitExit(120));
 
             application.awaitFlow();
@@ -61,7 +67,13 @@ class DledgerMigrationIT {
         }
     }
 
-    private static TestCluster startDledger(ReferenceCluster cluster) {
+    /** The arguments of a command on the page, without its example of a stop command. */
+private static String[] step(String procedure, int index, String group, String... more) {
+String command = ManualPage.read("groups.md").commands(procedure).stream().filter(text -> text.startsWith("mqctl ")).toList().get(index);
+return Stream.concat(Stream.of(command.replace("GROUP", group).replaceFirst(" '.*", "").split(" ")).skip(1), Stream.of(more)).toArray(String[]::new);
+}
+
+private static TestCluster startDledger(ReferenceCluster cluster) {
         String peers = IntStream.rangeClosed(1, 3)
                 .mapToObj(node -> "n" + node + "-127.0.0.1:" + Ports.free())
                 .collect(Collectors.joining(";"));

@@ -52,7 +52,8 @@ class GroupCommandsIT {
         onOld("updateTopic -t orders -r 2 -w 2 -a +reserve.time=99");
         onOld("updateTopic -t ledger -r 1 -w 1 -a +message.type=FIFO");
         onOld("updateTopic -t archive -r 1 -w 1 -p 4");
-        onOld("updateSubGroup -g offline -r 7");
+        onOld("updateTopic -t %RETRY%offline -r 1 -w 1");
+onOld("updateSubGroup -g offline -r 7");
         onOld("createUser -u shop -p secret -t Normal");
         onOld("createAcl -s User:shop -r Topic:orders -a Pub -d Allow");
         send("old");
@@ -158,8 +159,8 @@ class GroupCommandsIT {
                 .toString();
     }
 
-    private void send(String group) {
-        assertHas(mqadmin("sendMessage -t orders -p message -i 0 -b " + group), "SEND_OK");
+    /** One {@code mqadmin} process can send only once. */
+private void send(String group) { admin.close(); admin = cluster.mqadmin(); mqadmin("clusterList"); assertHas(mqadmin("sendMessage -t orders -p message -i 0 -b " + group), "SEND_OK");
     }
 
     private void onOld(String command) {

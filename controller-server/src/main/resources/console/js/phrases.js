@@ -39,6 +39,7 @@ export const PHRASES = {
     "add the group": "添加该组",
     "retire the group": "下线该组",
     "cancel the retirement": "取消下线",
+    "rebuild replica {id}": "重建副本 {id}",
     "rebuild a stopped replica": "重建已停止的副本",
     "pause elections": "暂停自动选主",
     "resume elections": "恢复自动选主",

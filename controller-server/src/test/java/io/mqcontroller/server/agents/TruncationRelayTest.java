@@ -147,7 +147,13 @@ class TruncationRelayTest {
     }
 
     @Test
-    void pendingRequestsAreBoundedAndFailWithTheConnection() throws Exception {
+void onlyAnOperatorMayBeginAProcedureOnBrokers() {
+ClientFrame.Builder frame = ClientFrame.newBuilder();
+frame.getOperatorBuilder().getAnnounceBuilder();
+assertEquals(Right.OPERATE, ClientRights.of(frame.build()));
+}
+
+@Test void pendingRequestsAreBoundedAndFailWithTheConnection() throws Exception {
         var first = export(ANONYMOUS, 0);
         for (int i = 1; i < TruncationRelay.MAX_PENDING; i++) {
             export(ANONYMOUS, i);

@@ -179,6 +179,7 @@ public final class RebuildCommand extends SessionCommand {
                 session().waiting().say("moving the store to " + directory);
                 store.request(directory);
                 store.complete();
+if (Files.notExists(directory)) { throw rejection("its store is already empty; start the broker"); }
             }
             return directory.toString();
         } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import java.util.concurrent.CompletableFuture;
 import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
@@ -174,7 +175,7 @@ final class AgentAssembly {
                 new StoreSetAside(StoreFiles.of(settings.properties())),
                 setAsideAtStart,
                 this::isMaster,
-                BrokerLauncher::exitForRebuild);
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), BrokerLauncher::exitForRebuild);
         losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability, rebuilds);
         replica = new RocketMqBrokerReplica(
                 new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),

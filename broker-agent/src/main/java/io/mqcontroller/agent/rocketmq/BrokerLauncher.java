@@ -171,9 +171,7 @@ final class BrokerLauncher {
 
     static void exitForRebuild() {
         say("an operator has requested a rebuild; exiting, and the next start sets the store aside");
-        BrokerAgent.daemons("mqbroker-exit")
-                .newThread(() -> System.exit(EXIT_RESTART))
-                .start();
+        System.exit(EXIT_RESTART);
     }
 
     private static void say(String line) {

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.truncation;
 
+import java.io.UncheckedIOException;
+import java.util.concurrent.Executor;
 import io.mqcontroller.proto.config.StoreSetAside;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
@@ -15,17 +17,18 @@ import org.jspecify.annotations.NullMarked;
 public final class RebuildRequests {
     private final StoreSetAside store;
     private final BooleanSupplier isMaster;
-    private final Runnable restart;
+    private final Executor later;
+private final Runnable restart;
 
     /** The old store, from the start that set it aside until this replica has caught up. */
     private volatile Optional<Path> running;
 
-    /** @param restart must not block */
+    /** @param later delays the restart, which closes the connection that the response needs */
     public RebuildRequests(
-            StoreSetAside store, Optional<Path> setAsideAtStart, BooleanSupplier isMaster, Runnable restart) {
+            StoreSetAside store, Optional<Path> setAsideAtStart, BooleanSupplier isMaster, Executor later, Runnable restart) {
         this.store = store;
         this.isMaster = isMaster;
-        this.restart = restart;
+        this.later = later; this.restart = restart;
         running = setAsideAtStart;
     }
 
@@ -48,7 +51,7 @@ public final class RebuildRequests {
             Path directory = store.plan(request.getMasterLogBytes(), Instant.now());
             if (!request.getDryRun()) {
                 store.request(directory);
-                restart.run();
+                later.execute(() -> restartUnlessElected(directory));
             }
             return response.setSetAsideDirectory(directory.toString()).build();
         } catch (IOException e) {
@@ -56,4 +59,10 @@ public final class RebuildRequests {
                     .build();
         }
     }
+
+/** A replica that was elected meanwhile may have the only copy. */
+private void restartUnlessElected(Path directory) {
+if (!isMaster.getAsBoolean()) { restart.run(); return; }
+try { store.withdraw(directory); } catch (IOException e) { throw new UncheckedIOException("cannot cancel the rebuild; delete its marker before the next start", e); }
+}
 }

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.truncation;
 
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -87,7 +89,7 @@ class RebuildRequestsTest {
 
     @Test
     void aRepeatedRequestJoinsTheRunningRebuild() {
-        RebuildRequests requests = new RebuildRequests(store(), Optional.of(root), () -> false, () -> restarts++);
+        RebuildRequests requests = new RebuildRequests(store(), Optional.of(root), () -> false, Runnable::run, () -> restarts++);
         assertTrue(requests.serve(TruncationRequest.getDefaultInstance()).getRebuilding());
         assertEquals(0, restarts);
         requests.onCaughtUp();
@@ -95,12 +97,24 @@ class RebuildRequestsTest {
         assertEquals(1, restarts);
     }
 
-    private Path request() {
+    @Test
+void theResponsePrecedesTheRestartAndAnElectionCancelsIt() {
+AtomicBoolean master = new AtomicBoolean();
+List<Runnable> later = new ArrayList<>();
+new RebuildRequests(store(), Optional.empty(), master::get, later::add, () -> restarts++).serve(TruncationRequest.getDefaultInstance());
+master.set(true);
+later.forEach(Runnable::run);
+
+assertEquals(0, restarts);
+assertEquals(Optional.empty(), store().pending());
+}
+
+private Path request() {
         return Path.of(serve(false, TruncationRequest.newBuilder()).getSetAsideDirectory());
     }
 
     private TruncationResponse serve(boolean master, TruncationRequest.Builder request) {
-        return new RebuildRequests(store(), Optional.empty(), () -> master, () -> restarts++).serve(request.build());
+        return new RebuildRequests(store(), Optional.empty(), () -> master, Runnable::run, () -> restarts++).serve(request.build());
     }
 
     private StoreSetAside store() {

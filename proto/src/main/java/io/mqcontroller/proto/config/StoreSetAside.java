@@ -81,7 +81,10 @@ public record StoreSetAside(StoreFiles store) {
         sync(store.root());
     }
 
-    /** Carries out a requested move, and returns its directory. The store must be closed. Files that no broker wrote stay. */
+    /** Removes the request. Durable on return. */
+public void withdraw(Path directory) throws IOException { Files.deleteIfExists(markerOf(directory)); sync(store.root()); }
+
+/** Carries out a requested move, and returns its directory. The store must be closed. Files that no broker wrote stay. */
     public Optional<Path> complete() throws IOException {
         Optional<Path> pending = pending();
         if (pending.isEmpty()) {
@@ -105,8 +108,7 @@ public record StoreSetAside(StoreFiles store) {
                 file -> isReplaced(file) && separateLogs.stream().noneMatch(log -> log.startsWith(file)),
                 directory);
         move(store.config(), this::isReplaced, directory.resolve("config"));
-        Files.delete(markerOf(directory));
-        sync(store.root());
+        withdraw(directory);
         return pending;
     }
 

@@ -148,7 +148,7 @@ public final class RebuildCommand extends SessionCommand {
         ReplicaDetails replica = now.replica();
         long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
         restarted |= !replica.getAlive() || (replica.getRegisteredMs() > 0 && replica.getRegisteredMs() < elapsedMs);
-        if (!restarted || !replica.getAlive()) {
+        if (!restarted && now.group().getMaster() == id) { throw new CallException(ExitCode.FAILED, "replica " + id + " was elected before its restart, which cancels the rebuild; check the group"); } else if (!restarted || !replica.getAlive()) {
             return Optional.of(
                     "waiting for the supervisor to restart replica " + id + "; without one, start it yourself");
         }

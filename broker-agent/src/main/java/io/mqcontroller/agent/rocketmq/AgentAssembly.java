@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq;
 
-import java.util.concurrent.CompletableFuture;
 import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
@@ -50,6 +49,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -175,7 +175,8 @@ final class AgentAssembly {
                 new StoreSetAside(StoreFiles.of(settings.properties())),
                 setAsideAtStart,
                 this::isMaster,
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), BrokerLauncher::exitForRebuild);
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS),
+                BrokerLauncher::exitForRebuild);
         losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability, rebuilds);
         replica = new RocketMqBrokerReplica(
                 new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),

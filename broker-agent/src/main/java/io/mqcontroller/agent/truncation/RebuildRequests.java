@@ -1,14 +1,14 @@
 package io.mqcontroller.agent.truncation;
 
-import java.io.UncheckedIOException;
-import java.util.concurrent.Executor;
 import io.mqcontroller.proto.config.StoreSetAside;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,17 +18,22 @@ public final class RebuildRequests {
     private final StoreSetAside store;
     private final BooleanSupplier isMaster;
     private final Executor later;
-private final Runnable restart;
+    private final Runnable restart;
 
     /** The old store, from the start that set it aside until this replica has caught up. */
     private volatile Optional<Path> running;
 
     /** @param later delays the restart, which closes the connection that the response needs */
     public RebuildRequests(
-            StoreSetAside store, Optional<Path> setAsideAtStart, BooleanSupplier isMaster, Executor later, Runnable restart) {
+            StoreSetAside store,
+            Optional<Path> setAsideAtStart,
+            BooleanSupplier isMaster,
+            Executor later,
+            Runnable restart) {
         this.store = store;
         this.isMaster = isMaster;
-        this.later = later; this.restart = restart;
+        this.later = later;
+        this.restart = restart;
         running = setAsideAtStart;
     }
 
@@ -60,9 +65,16 @@ private final Runnable restart;
         }
     }
 
-/** A replica that was elected meanwhile may have the only copy. */
-private void restartUnlessElected(Path directory) {
-if (!isMaster.getAsBoolean()) { restart.run(); return; }
-try { store.withdraw(directory); } catch (IOException e) { throw new UncheckedIOException("cannot cancel the rebuild; delete its marker before the next start", e); }
-}
+    /** A replica that was elected meanwhile may have the only copy. */
+    private void restartUnlessElected(Path directory) {
+        if (!isMaster.getAsBoolean()) {
+            restart.run();
+            return;
+        }
+        try {
+            store.withdraw(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot cancel the rebuild; delete its marker before the next start", e);
+        }
+    }
 }

@@ -1,7 +1,5 @@
 package io.mqcontroller.agent.truncation;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,9 +11,11 @@ import io.mqcontroller.proto.controller.TruncationResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,8 @@ class RebuildRequestsTest {
 
     @Test
     void aRepeatedRequestJoinsTheRunningRebuild() {
-        RebuildRequests requests = new RebuildRequests(store(), Optional.of(root), () -> false, Runnable::run, () -> restarts++);
+        RebuildRequests requests =
+                new RebuildRequests(store(), Optional.of(root), () -> false, Runnable::run, () -> restarts++);
         assertTrue(requests.serve(TruncationRequest.getDefaultInstance()).getRebuilding());
         assertEquals(0, restarts);
         requests.onCaughtUp();
@@ -98,23 +99,25 @@ class RebuildRequestsTest {
     }
 
     @Test
-void theResponsePrecedesTheRestartAndAnElectionCancelsIt() {
-AtomicBoolean master = new AtomicBoolean();
-List<Runnable> later = new ArrayList<>();
-new RebuildRequests(store(), Optional.empty(), master::get, later::add, () -> restarts++).serve(TruncationRequest.getDefaultInstance());
-master.set(true);
-later.forEach(Runnable::run);
+    void theResponsePrecedesTheRestartAndAnElectionCancelsIt() {
+        AtomicBoolean master = new AtomicBoolean();
+        List<Runnable> later = new ArrayList<>();
+        new RebuildRequests(store(), Optional.empty(), master::get, later::add, () -> restarts++)
+                .serve(TruncationRequest.getDefaultInstance());
+        master.set(true);
+        later.forEach(Runnable::run);
 
-assertEquals(0, restarts);
-assertEquals(Optional.empty(), store().pending());
-}
+        assertEquals(0, restarts);
+        assertEquals(Optional.empty(), store().pending());
+    }
 
-private Path request() {
+    private Path request() {
         return Path.of(serve(false, TruncationRequest.newBuilder()).getSetAsideDirectory());
     }
 
     private TruncationResponse serve(boolean master, TruncationRequest.Builder request) {
-        return new RebuildRequests(store(), Optional.empty(), () -> master, Runnable::run, () -> restarts++).serve(request.build());
+        return new RebuildRequests(store(), Optional.empty(), () -> master, Runnable::run, () -> restarts++)
+                .serve(request.build());
     }
 
     private StoreSetAside store() {

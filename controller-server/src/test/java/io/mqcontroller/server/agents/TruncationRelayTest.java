@@ -147,13 +147,14 @@ class TruncationRelayTest {
     }
 
     @Test
-void onlyAnOperatorMayBeginAProcedureOnBrokers() {
-ClientFrame.Builder frame = ClientFrame.newBuilder();
-frame.getOperatorBuilder().getAnnounceBuilder();
-assertEquals(Right.OPERATE, ClientRights.of(frame.build()));
-}
+    void onlyAnOperatorMayBeginAProcedureOnBrokers() {
+        ClientFrame.Builder frame = ClientFrame.newBuilder();
+        frame.getOperatorBuilder().getAnnounceBuilder();
+        assertEquals(Right.OPERATE, ClientRights.of(frame.build()));
+    }
 
-@Test void pendingRequestsAreBoundedAndFailWithTheConnection() throws Exception {
+    @Test
+    void pendingRequestsAreBoundedAndFailWithTheConnection() throws Exception {
         var first = export(ANONYMOUS, 0);
         for (int i = 1; i < TruncationRelay.MAX_PENDING; i++) {
             export(ANONYMOUS, i);

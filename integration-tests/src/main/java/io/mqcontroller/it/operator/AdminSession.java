@@ -33,8 +33,8 @@ public final class AdminSession implements AutoCloseable {
                         "-Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 " + String.join(" ", jvmOptions),
                         "admin"),
                 Map.of());
-// An earlier session may have written to the same file.
-read = process.lines().size();
+        // An earlier session may have written to the same file.
+        read = process.lines().size();
     }
 
     /** Runs one command to its end and gives back what it printed. */

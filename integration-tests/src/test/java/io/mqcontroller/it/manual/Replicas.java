@@ -21,8 +21,7 @@ final class Replicas {
     }
 
     String master() {
-        return site.await(
-                WORKSTATION, DESCRIBE + " -o plain | grep -P '\\tmaster' | grep -oP '[\\d.]+(?=:10911)'", "");
+        return site.await(WORKSTATION, DESCRIBE + " -o plain | grep -P '\\tmaster' | grep -oP '[\\d.]+(?=:10911)'", "");
     }
 
     List<String> masterLast() {

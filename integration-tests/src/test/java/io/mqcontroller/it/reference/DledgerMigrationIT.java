@@ -1,6 +1,5 @@
 package io.mqcontroller.it.reference;
 
-import io.mqcontroller.it.manual.ManualPage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +12,7 @@ import io.mqcontroller.it.delivery.DeliveryChecker;
 import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.manual.ManualPage;
 import io.mqcontroller.it.operator.AdminSession;
 import io.mqcontroller.it.process.Ports;
 import java.io.IOException;
@@ -27,12 +27,13 @@ import org.junit.jupiter.api.Test;
 /** Moves the reference application, with default timers, from three DLedger brokers to a secured group, by docs/groups.md. */
 @NullMarked
 @Tag("nightly")
+@Tag("exclusive")
 class DledgerMigrationIT {
     private static final String ADD = "add-a-group";
-private static final String RETIRE = "retire-a-group";
-private static final String ORDERED = "--ordered=shop-ordered";
+    private static final String RETIRE = "retire-a-group";
+    private static final String ORDERED = "--ordered=shop-ordered";
 
-@Test
+    @Test
     void nothingIsLost() throws IOException {
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(ReferenceCluster.recommended()
                         .longTimeouts()
@@ -44,14 +45,13 @@ private static final String ORDERED = "--ordered=shop-ordered";
             application.awaitEachKind();
             long beginMs = System.currentTimeMillis();
 
-            String preview =
-                    cluster.mqctl(4, step(ADD, 0, "new")).output();
+            String preview = cluster.mqctl(4, step(ADD, 0, "new")).output();
             assertTrue(preview.matches("(?s).*shop-ordered +skip: ordered.*would reject shop.*"), preview);
             GroupOperator.followAdvice(preview, admin);
             cluster.mqctl(step(ADD, 1, "new", ORDERED));
 
             cluster.mqctl(4, step(RETIRE, 0, "old"));
-String remains = cluster.mqctl(step(RETIRE, 1, "old", ORDERED));
+            String remains = cluster.mqctl(step(RETIRE, 1, "old", ORDERED));
             System.out.println(remains);
             assertTrue(Stream.of("backlog", "delayed", "timed", "half").allMatch(remains::contains), remains);
             cluster.mqctl(step(RETIRE, 2, "old", GroupOperator.stopCommand(old)));
@@ -68,12 +68,21 @@ String remains = cluster.mqctl(step(RETIRE, 1, "old", ORDERED));
     }
 
     /** The arguments of a command on the page, without its example of a stop command. */
-private static String[] step(String procedure, int index, String group, String... more) {
-String command = ManualPage.read("groups.md").commands(procedure).stream().filter(text -> text.startsWith("mqctl ")).toList().get(index);
-return Stream.concat(Stream.of(command.replace("GROUP", group).replaceFirst(" '.*", "").split(" ")).skip(1), Stream.of(more)).toArray(String[]::new);
-}
+    private static String[] step(String procedure, int index, String group, String... more) {
+        String command = ManualPage.read("groups.md").commands(procedure).stream()
+                .filter(text -> text.startsWith("mqctl "))
+                .toList()
+                .get(index);
+        return Stream.concat(
+                        Stream.of(command.replace("GROUP", group)
+                                        .replaceFirst(" '.*", "")
+                                        .split(" "))
+                                .skip(1),
+                        Stream.of(more))
+                .toArray(String[]::new);
+    }
 
-private static TestCluster startDledger(ReferenceCluster cluster) {
+    private static TestCluster startDledger(ReferenceCluster cluster) {
         String peers = IntStream.rangeClosed(1, 3)
                 .mapToObj(node -> "n" + node + "-127.0.0.1:" + Ports.free())
                 .collect(Collectors.joining(";"));

@@ -53,7 +53,7 @@ class GroupCommandsIT {
         onOld("updateTopic -t ledger -r 1 -w 1 -a +message.type=FIFO");
         onOld("updateTopic -t archive -r 1 -w 1 -p 4");
         onOld("updateTopic -t %RETRY%offline -r 1 -w 1");
-onOld("updateSubGroup -g offline -r 7");
+        onOld("updateSubGroup -g offline -r 7");
         onOld("createUser -u shop -p secret -t Normal");
         onOld("createAcl -s User:shop -r Topic:orders -a Pub -d Allow");
         send("old");
@@ -160,7 +160,11 @@ onOld("updateSubGroup -g offline -r 7");
     }
 
     /** One {@code mqadmin} process can send only once. */
-private void send(String group) { admin.close(); admin = cluster.mqadmin(); mqadmin("clusterList"); assertHas(mqadmin("sendMessage -t orders -p message -i 0 -b " + group), "SEND_OK");
+    private void send(String group) {
+        admin.close();
+        admin = cluster.mqadmin();
+        mqadmin("clusterList");
+        assertHas(mqadmin("sendMessage -t orders -p message -i 0 -b " + group), "SEND_OK");
     }
 
     private void onOld(String command) {

@@ -82,9 +82,12 @@ public record StoreSetAside(StoreFiles store) {
     }
 
     /** Removes the request. Durable on return. */
-public void withdraw(Path directory) throws IOException { Files.deleteIfExists(markerOf(directory)); sync(store.root()); }
+    public void withdraw(Path directory) throws IOException {
+        Files.deleteIfExists(markerOf(directory));
+        sync(store.root());
+    }
 
-/** Carries out a requested move, and returns its directory. The store must be closed. Files that no broker wrote stay. */
+    /** Carries out a requested move, and returns its directory. The store must be closed. Files that no broker wrote stay. */
     public Optional<Path> complete() throws IOException {
         Optional<Path> pending = pending();
         if (pending.isEmpty()) {

@@ -129,7 +129,7 @@ public final class RebuildCommand extends SessionCommand {
                                 .setDryRun(dryRun));
         if (!response.getError().isEmpty()) {
             throw rejection(response.getError()
-                    + ". For an agent before 0.4.0 or a full disk, stop the broker and use --broker-config");
+                    + ". For an older agent or a full disk, stop the broker and use --broker-config");
         }
         restarted = response.getRebuilding();
         if (!dryRun) {
@@ -148,7 +148,11 @@ public final class RebuildCommand extends SessionCommand {
         ReplicaDetails replica = now.replica();
         long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
         restarted |= !replica.getAlive() || (replica.getRegisteredMs() > 0 && replica.getRegisteredMs() < elapsedMs);
-        if (!restarted && now.group().getMaster() == id) { throw new CallException(ExitCode.FAILED, "replica " + id + " was elected before its restart, which cancels the rebuild; check the group"); } else if (!restarted || !replica.getAlive()) {
+        if (!restarted && now.group().getMaster() == id) {
+            throw new CallException(
+                    ExitCode.FAILED,
+                    "replica " + id + " was elected before its restart, which cancels the rebuild; check the group");
+        } else if (!restarted || !replica.getAlive()) {
             return Optional.of(
                     "waiting for the supervisor to restart replica " + id + "; without one, start it yourself");
         }
@@ -179,7 +183,9 @@ public final class RebuildCommand extends SessionCommand {
                 session().waiting().say("moving the store to " + directory);
                 store.request(directory);
                 store.complete();
-if (Files.notExists(directory)) { throw rejection("its store is already empty; start the broker"); }
+                if (Files.notExists(directory)) {
+                    throw rejection("its store is already empty; start the broker");
+                }
             }
             return directory.toString();
         } catch (IllegalArgumentException e) {

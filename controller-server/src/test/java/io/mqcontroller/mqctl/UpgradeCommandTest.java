@@ -116,7 +116,7 @@ class UpgradeCommandTest {
 
         assertEquals(4, check(store));
 
-        assertSays("config/topics.json");
+        assertSays("mqctl group retire");
     }
 
     @Test

@@ -30,7 +30,7 @@ class BrokerStartIT {
     void aStoreThatCantBeLoadedIsRefusedByOneSentenceEach() throws IOException {
         try (Broker broker = lone()) {
             Files.createDirectories(broker.store().resolve("dledger-n0/data"));
-            assertRefused(broker, "dledger-n0", "config/subscriptionGroup.json");
+            assertRefused(broker, "dledger-n0", "mqctl group retire");
         }
         try (Broker broker = lone()) {
             Path log = Files.createDirectories(broker.store().resolve("commitlog"));

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.compaction;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -64,6 +65,11 @@ final class CompactedQueue {
         log = new OpenLog(store, home, id);
         next = log.end();
         complete = directories.isComplete(id);
+        OptionalLong torn = log.tornFrom();
+        if (torn.isPresent()) {
+            // A larger page would include the torn messages.
+            keepUntil(torn.getAsLong(), (from, maxMessages) -> log.read(from, 1), "it is torn");
+        }
     }
 
     GetMessageResult pull(String group, long from, int maxMessages, int maxBytes) {
@@ -211,9 +217,13 @@ final class CompactedQueue {
 
     /** Leaves the log incomplete: a dropped message may have displaced an older one of its key. */
     private void truncate(long end) throws IOException {
+        keepUntil(end, log, "the commit log has other messages");
+    }
+
+    private void keepUntil(long end, MessageSource own, String reason) throws IOException {
         try (DraftLog draft = new DraftLog(store, directories.newDraft(), id)) {
-            draft.log().appendFrom(log, 0, end);
-            replaceBy(draft, "the commit log has other messages from offset " + end + " on");
+            draft.log().appendFrom(own, 0, end);
+            replaceBy(draft, reason + " from offset " + end + " on");
         }
     }
 

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,6 +151,30 @@ class CompactedTopicsTest extends StoreScenario {
             slave.restart(false);
             join(slave);
             assertTrue(Files.exists(slave.folder().resolve("compaction/complete/t/0")));
+        }
+    }
+
+    @Test
+    void aTornLogIsTruncatedAndCopied() throws Exception {
+        StoreReplica slave = replica(2, NEVER_MS);
+        put("old", 8);
+        join(slave);
+        expire();
+        awaitFit(slave);
+        // Within the last message's properties, within its header, and in an earlier message.
+        for (int lostBytes : new int[] {3, 60, 300}) {
+            int end =
+                    messages(slave).stream().mapToInt(MessageExt::getStoreSize).sum();
+            slave.close();
+            Path file = slave.folder().resolve("compaction/compactionLog/t/0").resolve("0".repeat(20));
+            try (FileChannel log = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                log.write(ByteBuffer.allocate(lostBytes), end - lostBytes);
+            }
+            slave.restart(false);
+
+            assertEquals("old", latestValues(slave).get("k0"));
+            assertTrue(values.entrySet().containsAll(latestValues(slave).entrySet()));
+            join(slave);
         }
     }
 

@@ -51,7 +51,7 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
     }
 
     private boolean isIntact(QueueId id, QueueState expected, long asOf) {
-        if (hasDeletedMessages(id) || queues.lacksFile(id)) {
+        if (hasDeletedMessages(id) || queues.lacksFile(id) || queues.hasOnlyPadding(id)) {
             return false;
         }
         QueueState own = queues.state(id);

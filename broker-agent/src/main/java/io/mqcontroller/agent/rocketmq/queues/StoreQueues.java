@@ -123,6 +123,13 @@ final class StoreQueues {
                 last.get().position());
     }
 
+    /** Whether a torn file has left only the padding before a queue's first entry. RocketMQ would skip or misplace the next messages. */
+    boolean hasOnlyPadding(QueueId id) {
+        return listed(id) instanceof ConsumeQueue queue
+                && queue.getMaxPhysicOffset() == Integer.MAX_VALUE
+                && entry(queue, end(queue) - 1).isEmpty();
+    }
+
     /** Whether a file is missing between a queue's first and last one. */
     boolean lacksFile(QueueId id) {
         List<MappedFile> files = Optional.ofNullable(listed(id))

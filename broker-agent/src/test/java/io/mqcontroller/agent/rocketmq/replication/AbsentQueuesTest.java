@@ -13,6 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +86,32 @@ class AbsentQueuesTest {
 
         send(QUEUE, 1, 10);
         group.check();
+    }
+
+    @Test
+    void aNewSlavesQueueThatIsTornWithinItsPaddingIsRebuilt() throws Exception {
+        group.expire(List.of(first, second));
+        StoreReplica fresh = group.newReplica(Storage.FILES);
+        group.join(fresh, false);
+        Map<Path, byte[]> stale = new HashMap<>();
+        for (String name : List.of("checkpoint", "queueCheckpoint")) {
+            stale.put(
+                    fresh.folder().resolve(name),
+                    Files.readAllBytes(fresh.folder().resolve(name)));
+        }
+        group.killAll();
+        for (Map.Entry<Path, byte[]> file : stale.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
+        Path queue = fresh.folder().resolve("consumequeue/filler/0").resolve("0".repeat(20));
+        byte[] entries = Files.readAllBytes(queue);
+        Arrays.fill(entries, ConsumeQueue.CQ_STORE_UNIT_SIZE, entries.length, (byte) 0);
+        Files.write(queue, entries);
+
+        group.startAll(fresh);
+
+        assertEquals(
+                first.store().getMaxOffsetInQueue("filler", 0), fresh.store().getMaxOffsetInQueue("filler", 0));
     }
 
     @Test

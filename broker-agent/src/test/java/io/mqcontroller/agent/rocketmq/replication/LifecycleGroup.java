@@ -314,6 +314,8 @@ final class LifecycleGroup implements AutoCloseable {
         send(FILLER, StoreReplica.FILE_BYTES / 2);
         send(FILLER, StoreReplica.FILE_BYTES / 2);
         slaves.forEach(this::awaitLog);
+        // In practice the timer reads a message days before it expires. Slaves do not pass the master's position.
+        awaitTimer(master, model.end(StoreServices.TIMED));
         for (StoreReplica replica : where) {
             awaitDispatch(replica);
             DefaultMessageStore store = replica.store();

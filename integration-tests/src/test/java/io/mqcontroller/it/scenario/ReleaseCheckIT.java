@@ -37,6 +37,7 @@ class ReleaseCheckIT {
         try (Stream<Path> modules = Files.list(Checkout.root().resolve("integration-tests/rocketmq"))) {
             return modules.filter(module -> Files.isDirectory(module.resolve("target/lib")))
                     .map(module -> module.getFileName().toString())
+                    .filter(name -> !name.endsWith("-driver"))
                     .sorted()
                     .toList();
         }

@@ -168,9 +168,11 @@ class KnownIssuesIT {
         try (SimulatedGroup group = SimulatedGroup.healthy(controllers, 3, 2_000)) {
             ControllerClient client = group.client();
             GroupView before = group.view();
-            for (long id = 1; id <= 3; id++) {
-                group.broker(id).die();
-            }
+            // The master dies last. Failovers could otherwise leave only replica 3 in the SyncStateSet.
+            group.broker(2).die();
+            group.broker(3).die();
+            group.await("the slaves are dead", view -> view.alive().equals(Set.of(1L)));
+            group.broker(1).die();
             GroupView dead = group.await("all are dead", view -> view.alive().isEmpty());
             group.expect(0, client.clean(CLUSTER, group.name(), "1;2", false));
             GroupView left = group.view();

@@ -250,14 +250,13 @@ public record AgentConfig(
         LeaseMode leaseMode() {
             String given = text("masterLeaseMode");
             String text = given.isEmpty() ? "safe" : given;
-            for (LeaseMode mode : LeaseMode.values()) {
-                if (mode.name().equalsIgnoreCase(text)) {
-                    use("masterLeaseMode", mode.name().toLowerCase(Locale.ROOT));
-                    return mode;
-                }
+            Optional<String> error = BrokerConf.leaseModeError(text);
+            if (error.isPresent()) {
+                mistake(error.get());
+                return LeaseMode.SAFE;
             }
-            mistake("masterLeaseMode must be safe, available or strict, not \"" + text + "\"");
-            return LeaseMode.SAFE;
+            use("masterLeaseMode", text.toLowerCase(Locale.ROOT));
+            return LeaseMode.valueOf(text.toUpperCase(Locale.ROOT));
         }
 
         /** A program with arguments, separated by blanks. */

@@ -5,6 +5,7 @@ import static io.mqcontroller.wire.tls.CertificateFolder.SETTINGS;
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Report;
+import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
@@ -78,6 +79,10 @@ abstract class SecurityFilesCommand extends SessionCommand {
         Map<String, ConfigTemplate> groups = new LinkedHashMap<>();
         for (Path file : brokerFiles) {
             ConfigTemplate broker = new ConfigTemplate(file, brokerKeys.keySet());
+            Optional<String> error = broker.find("masterLeaseMode").flatMap(BrokerConf::leaseModeError);
+            if (error.isPresent()) {
+                throw new CallException(ExitCode.USAGE, file + ": " + error.get());
+            }
             GroupLimit group = new GroupLimit(
                     Optional.of(clusterNameOf(broker)),
                     broker.find("brokerName")

@@ -16,6 +16,7 @@ import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -90,7 +91,18 @@ public final class Groups {
                 .collect(Collectors.joining("; "));
     }
 
-    public static String unknownReplica(GroupDetails group, long id) {
+    public static ReplicaDetails replica(GroupDetails group, long id) throws CallException {
+        return findReplica(group, id)
+                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, unknownReplica(group, id)));
+    }
+
+    static Optional<ReplicaDetails> findReplica(GroupDetails group, long id) {
+        return group.getReplicasList().stream()
+                .filter(replica -> replica.getBrokerId() == id)
+                .findFirst();
+    }
+
+    private static String unknownReplica(GroupDetails group, long id) {
         String name = name(group.getGroup());
         return "replica " + id + " is not registered; \"mqctl group describe " + name + "\" lists the replicas";
     }

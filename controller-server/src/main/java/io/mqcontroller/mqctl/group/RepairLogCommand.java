@@ -40,7 +40,7 @@ final class RepairLogCommand extends SessionCommand {
     @Override
     public Integer call() throws CallException {
         GroupDetails group = Groups.named(session().controllers(), name);
-        ReplicaDetails replica = replica(group);
+        ReplicaDetails replica = Groups.replica(group, id);
         if (group.getMaster() == id) {
             throw new CallException(
                     ExitCode.PRECONDITION,
@@ -51,16 +51,9 @@ final class RepairLogCommand extends SessionCommand {
         }
         if (!dryRun) {
             group = new LogCheck(session(), name).run(id, 0, limit);
-            replica = replica(group);
+            replica = Groups.replica(group, id);
         }
         session().print(LogCheck.report(group, List.of(replica)));
         return (LogCheck.isDamaged(replica) && !dryRun ? ExitCode.FAILED : ExitCode.OK).number();
-    }
-
-    private ReplicaDetails replica(GroupDetails group) throws CallException {
-        return group.getReplicasList().stream()
-                .filter(one -> one.getBrokerId() == id)
-                .findFirst()
-                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, id)));
     }
 }

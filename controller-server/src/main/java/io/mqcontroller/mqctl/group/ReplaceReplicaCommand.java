@@ -78,7 +78,7 @@ final class ReplaceReplicaCommand extends SessionCommand {
                             "nothing was removed, and replica " + replacement
                                     + " is unaffected; the command is safe to run again");
         }
-        boolean there = replica(Groups.named(controllers, name), old).isPresent();
+        boolean there = Groups.findReplica(Groups.named(controllers, name), old).isPresent();
         if (!dryRun && there) {
             remove(controllers, group);
         }
@@ -114,7 +114,7 @@ final class ReplaceReplicaCommand extends SessionCommand {
 
     /** What is in the way now, for people; empty: nothing. */
     private Optional<String> hindrance(GroupDetails group) {
-        Optional<ReplicaDetails> fresh = replica(group, replacement);
+        Optional<ReplicaDetails> fresh = Groups.findReplica(group, replacement);
         if (fresh.isEmpty()) {
             return Optional.of("replica " + replacement + " has not registered yet");
         } else if (!fresh.get().getAlive()) {
@@ -123,7 +123,7 @@ final class ReplaceReplicaCommand extends SessionCommand {
             return Optional.of(
                     "replica " + replacement + " is not in the SyncStateSet yet" + lagOf(group, fresh.get()));
         }
-        return replica(group, old).filter(ReplicaDetails::getAlive).map(living -> whileItLives(group));
+        return Groups.findReplica(group, old).filter(ReplicaDetails::getAlive).map(living -> whileItLives(group));
     }
 
     private String whileItLives(GroupDetails group) {
@@ -142,11 +142,5 @@ final class ReplaceReplicaCommand extends SessionCommand {
                 .map(master ->
                         ": it lags by about " + Units.bytes(Math.max(0, master.getMaxOffset() - fresh.getMaxOffset())))
                 .orElse("");
-    }
-
-    private static Optional<ReplicaDetails> replica(GroupDetails group, long id) {
-        return group.getReplicasList().stream()
-                .filter(replica -> replica.getBrokerId() == id)
-                .findFirst();
     }
 }

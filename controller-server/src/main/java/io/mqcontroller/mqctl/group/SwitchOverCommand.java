@@ -143,10 +143,7 @@ final class SwitchOverCommand extends SessionCommand {
     }
 
     private Report foresee(GroupDetails group) throws CallException {
-        ReplicaDetails replica = group.getReplicasList().stream()
-                .filter(one -> one.getBrokerId() == target)
-                .findFirst()
-                .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, target)));
+        ReplicaDetails replica = Groups.replica(group, target);
         String obstacle = Groups.eligibility(group, target).getSwitchoverObstacle();
         if (!obstacle.isEmpty()) {
             throw refused(new CallException(ExitCode.PRECONDITION, obstacle));

@@ -324,6 +324,7 @@ class SecuredClusterTest {
     @CsvSource({
         "brokerClusterName=C, '', has no brokerName",
         "brokerName=a;USETLS=false, '', sets USETLS",
+        "brokerName=a;masterLeaseMode = safe., '', masterLeaseMode must be",
         "brokerName=a, --operator ../x, is not a valid certificate name",
         "brokerName=a, --broker FILE, second file for the group DefaultCluster/a",
         "brokerName=a, --days 0, --days must be at least 1"

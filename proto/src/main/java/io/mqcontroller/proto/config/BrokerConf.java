@@ -83,6 +83,13 @@ public record BrokerConf(Properties properties, List<String> notices) {
         return !conf.containsKey(FILE_BYTES) && Long.toString(fileBytesInUse).equals(conf.getProperty(OLD_FILE_BYTES));
     }
 
+    /** Why the agent rejects this value of {@code masterLeaseMode}; empty if it is valid. */
+    public static Optional<String> leaseModeError(String value) {
+        return value.matches("(?i)safe|available|strict")
+                ? Optional.empty()
+                : Optional.of("masterLeaseMode must be safe, available or strict, not \"" + value + "\"");
+    }
+
     /** Spells a value so that {@link #read} keeps it: a plus sign tells a chosen number from the default that RocketMQ wrote. */
     public static String asChosen(String key, String value) {
         return value.equals(WRITTEN_BY_ROCKETMQ.get(key)) ? "+" + value : value;

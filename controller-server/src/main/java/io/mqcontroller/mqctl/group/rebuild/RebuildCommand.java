@@ -105,12 +105,7 @@ public final class RebuildCommand extends SessionCommand {
 
     private RebuildRules look() throws CallException {
         GroupDetails group = Groups.named(session().controllers(), name);
-        return new RebuildRules(
-                group,
-                group.getReplicasList().stream()
-                        .filter(replica -> replica.getBrokerId() == id)
-                        .findFirst()
-                        .orElseThrow(() -> new CallException(ExitCode.PRECONDITION, Groups.unknownReplica(group, id))));
+        return new RebuildRules(group, Groups.replica(group, id));
     }
 
     private String throughAgent(RebuildRules rules) throws CallException {
@@ -129,7 +124,7 @@ public final class RebuildCommand extends SessionCommand {
                                 .setDryRun(dryRun));
         if (!response.getError().isEmpty()) {
             throw rejection(response.getError()
-                    + ". For an older agent or a full disk, stop the broker and use --broker-config");
+                    + ". If its agent is too old for a rebuild, stop the broker and use --broker-config");
         }
         restarted = response.getRebuilding();
         if (!dryRun) {

@@ -90,6 +90,8 @@ class DledgerMigrationIT {
                 .group("old")
                 .brokers(3)
                 .brokerKey("timerWheelEnable", "true")
+                // An unmodified broker compares its whole wheel at each flush. Three of them would saturate two cores.
+                .brokerKey("timerFlushIntervalMs", "15000")
                 .brokerKey("enableDLegerCommitLog", "true")
                 .brokerKey("dLegerGroup", "old")
                 .brokerKey("dLegerPeers", peers);

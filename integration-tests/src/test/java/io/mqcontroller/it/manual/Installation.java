@@ -5,6 +5,7 @@ import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.GROUP;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
 
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.manual.Manual.Procedure;
 import io.mqcontroller.it.process.Checkout;
@@ -26,9 +27,6 @@ public final class Installation {
             registerNameServerPeriod=10000
             relaySendsAtStopMillis=4000
             timerFlushIntervalMs=10000
-            transactionTimeOut=1000
-            transactionCheckInterval=2000
-            transactionCheckMax=100
             transactionMetricFlushInterval=500
             controllerHeartBeatTimeoutMills=15000
             haStragglerMillis=15000
@@ -82,6 +80,8 @@ public final class Installation {
         ControllerCluster.LONG_TIMEOUTS.forEach(
                 (key, value) -> site.run(WORKSTATION, "echo " + key + "=" + value + " >> controller.conf"));
         site.run(WORKSTATION, "echo '" + BROKER_KEYS + "' >> broker.conf");
+        ShortTimers.TRANSACTIONS.forEach(
+                (key, value) -> site.run(WORKSTATION, "echo " + key + "=" + value + " >> broker.conf"));
         Command check = steps.next("--check");
         site.run(
                 WORKSTATION,

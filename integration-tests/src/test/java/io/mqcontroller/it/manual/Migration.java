@@ -34,6 +34,7 @@ final class Migration {
                 replicas.set(machine, "flushDiskType=SYNC_FLUSH", "allAckInSyncStateSet=true");
             }
             check.shows("(?s)\\A(?!.*" + MISREAD + ")");
+            replicas.set(machine, "minInSyncReplicas=1");
             steps.next("drain").run();
             steps.next("stop").on(machine).run();
             installation.useRocketMqsLauncher(machine);
@@ -48,6 +49,7 @@ final class Migration {
     void addAgent() {
         for (String machine : replicas.masterLast()) {
             Procedure steps = manual.open("upgrade.md#add-the-agent");
+            replicas.set(machine, "minInSyncReplicas=2");
             steps.next("--check").on(machine).run();
             steps.next("stop").on(machine).run();
             startWithAgent(machine);
@@ -55,8 +57,7 @@ final class Migration {
         }
     }
 
-    void backToRocketMqsControllers() {
-        List<String> masterLast = replicas.masterLast();
+    void backToRocketMqsControllers(List<String> masterLast) {
         stopGroup(masterLast);
         resetIdentities();
         Procedure steps = manual.open("upgrade.md#back-to-rocketmqs-controllers");
@@ -86,14 +87,18 @@ final class Migration {
                         .formatted(Installation.controllerId(machine)));
     }
 
-    void fromRocketMqsControllers() {
+    void fromRocketMqsControllers(List<String> slaves) {
         Procedure steps = manual.open("upgrade.md#from-rocketmqs-controllers")
                 .with("FILE", "/etc/mqcontroller/rocketmq-controller.conf");
         CONTROLLERS.forEach(machine -> site.run(machine, "rm -r /var/lib/mqcontroller"));
         installation.prepareControllers(CONTROLLERS);
         steps.next("import").on(CONTROLLERS.get(0)).shows("controllerDLegerPeers");
+        steps.next("stop").runOn(slaves);
+        steps.next("getSyncStateSet").until("SyncStateSetNums\\s+1");
         CONTROLLERS.forEach(machine -> site.run(machine, "systemctl stop rocketmq-controller"));
         steps.next("enable").runOn(CONTROLLERS);
+        steps.next("group list").until("\\[\\d+] .* 1/1");
+        steps.next("start").runOn(slaves);
         steps.next("group list").until("3/3 +ok");
     }
 

@@ -41,8 +41,10 @@ final class ProcedureChains {
         application.during("rehearse a failover", installation::rehearseFailover);
         application.during("resize a controller", installation::resizeController);
         application.during("remove the agent", migration::removeAgent);
-        application.during("back to RocketMQ's controllers", migration::backToRocketMqsControllers);
-        application.during("from RocketMQ's controllers", migration::fromRocketMqsControllers);
+        List<String> unmodified = new Replicas(manual.site()).masterLast();
+        application.during("back to RocketMQ's controllers", () -> migration.backToRocketMqsControllers(unmodified));
+        application.during(
+                "from RocketMQ's controllers", () -> migration.fromRocketMqsControllers(unmodified.subList(0, 2)));
         application.during("add the agent", migration::addAgent);
         List<String> masterLast = new Replicas(manual.site()).masterLast();
         application.during("back to a master and its slave", () -> migration.backToMasterAndSlave(masterLast));

@@ -18,6 +18,8 @@ record MessagePages(SupersededMessages superseded, IntToLongFunction delayMsOfLe
 
     private static final int MAX_INFLATED_BYTES = 16 << 20;
     private static final int COMPRESSED = 0x1;
+    /** The proxy sets no type for the gzip bodies of gRPC clients. */
+    private static final ByteString GZIP_MAGIC = ByteString.fromHex("1f8b");
 
     void fill(SavedTail tail, TruncationRequest request, TruncationResponse.Builder response) throws IOException {
         Selection selection = new Selection(tail, request);
@@ -81,7 +83,10 @@ record MessagePages(SupersededMessages superseded, IntToLongFunction delayMsOfLe
                 case 2 -> message.setBodyCompression("zstd");
                 default ->
                     inflate(message.getBody())
-                            .ifPresentOrElse(message::setBody, () -> message.setBodyCompression("zlib"));
+                            .ifPresentOrElse(
+                                    message::setBody,
+                                    () -> message.setBodyCompression(
+                                            message.getBody().startsWith(GZIP_MAGIC) ? "gzip" : "zlib"));
             }
         }
     }

@@ -40,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -273,6 +274,18 @@ class SavedTailsTest {
         assertEquals(Map.of("user", "value"), pieces.get(1).getPropertiesMap());
         assertTrue(messages(request(TRUNCATION_ACTION_SHOW))
                 .allMatch(message -> message.getBody().isEmpty()));
+    }
+
+    @Test
+    void aGzipBodyIsNamedAsSuch() throws Exception {
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        new GZIPOutputStream(stored).close();
+        tail.add("t", 0, 1, stored.toByteArray());
+        save(Long.MAX_VALUE);
+
+        assertEquals(
+                "gzip",
+                run(request(TRUNCATION_ACTION_EXPORT)).get(0).getMessages(0).getBodyCompression());
     }
 
     @Test

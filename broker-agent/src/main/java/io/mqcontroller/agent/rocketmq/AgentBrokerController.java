@@ -2,9 +2,11 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compat.BulkFlushWheel;
+import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
+import io.mqcontroller.agent.rocketmq.config.WrittenConfiguration;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -40,7 +42,7 @@ final class AgentBrokerController extends BrokerController {
         this.admission = admission;
         this.settings = settings;
         this.setAsideAtStart = setAsideAtStart;
-        getConfiguration().registerConfig(settings.properties());
+        ServiceInternals.replaceConfiguration(this, WrittenConfiguration.of(settings));
     }
 
     /** Empty before the agent's first step. Any thread. */

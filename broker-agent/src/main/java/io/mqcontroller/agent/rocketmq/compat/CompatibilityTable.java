@@ -205,6 +205,7 @@ public final class CompatibilityTable {
         LITE_GROUP(LITE_SUBSCRIPTION, "group", STRING, Trait.LITE_TOPICS),
         LITE_PARENT(LITE_SUBSCRIPTION, "topic", STRING, Trait.LITE_TOPICS),
         LITE_QUEUES(LITE_SUBSCRIPTION, "liteTopicSet", "Ljava/util/Set;", Trait.LITE_TOPICS),
+        CONFIGURATION("broker/BrokerController", "configuration", type("remoting/Configuration")),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
         TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"));
@@ -286,6 +287,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
                     overrides(ROCKETMQ + WHEEL, "flush"),
+                    overrides(ROCKETMQ + "remoting/Configuration", "persist"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueuePutService", "fetchAndPutTimerRequest"),
                     overrides(ROCKETMQ + "remoting/netty/NettyRequestProcessor", "processRequest rejectRequest"),

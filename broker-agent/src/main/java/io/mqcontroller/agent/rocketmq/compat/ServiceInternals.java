@@ -6,8 +6,10 @@ import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.util.Map;
 import java.util.Queue;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.broker.processor.PopReviveService;
+import org.apache.rocketmq.remoting.Configuration;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +17,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ServiceInternals {
     private ServiceInternals() {}
+
+    /** Must precede the store's creation, because its plug-ins register their settings there. */
+    public static void replaceConfiguration(BrokerController broker, Configuration configuration) {
+        HiddenAccess.set(Hidden.CONFIGURATION, broker, configuration);
+    }
 
     /** A timer that is delivering bypasses the wheel for messages that are due before its write time. */
     public static void advanceWriteTime(TimerMessageStore timer, long timeMs) {

@@ -78,6 +78,7 @@ public record BrokerSettings(
         store.setHaSendHeartbeatInterval(HA_HEARTBEAT_MS);
         List<String> notices = new ArrayList<>(conf.notices());
         notices.addAll(TypedValues.settle(properties, parts));
+        DataPathDefaults.overrule(properties, RocketMqRelease.running()).ifPresent(notices::add);
         List<String> warnings = DurabilityWarnings.of(properties, keys(parts), parts);
         notices.addAll(VirtualIpSetup.replaceGuess(properties, broker.getBrokerIP1()));
         for (Object part : parts) {

@@ -2,8 +2,9 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
+import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /** Chooses faster defaults for some of RocketMQ's keys. */
 final class DataPathDefaults {
@@ -13,7 +14,19 @@ final class DataPathDefaults {
     /** As many as the codec threads whose work they take over. */
     private static final int SOCKET_THREADS = 8;
 
+    private static final String CODEC_THREADS = "serverNettyWorkerGroupEnable";
+    static final List<String> THREAD_KEYS = List.of(CODEC_THREADS, "serverWorkerThreads", "serverSelectorThreads");
+
     private DataPathDefaults() {}
+
+    /** Removes a value that a newer release may have left in the file, and returns the notice for it. */
+    static Optional<String> overrule(Properties file, RocketMqRelease release) {
+        return !release.has(Trait.OPTIONAL_CODEC_THREADS) && file.remove(CODEC_THREADS, "false")
+                ? Optional.of(
+                        CODEC_THREADS
+                                + "=false is ignored, because new connections fail with it before RocketMQ 5.5.0; remove that line")
+                : Optional.empty();
+    }
 
     /** The defaults that apply beside these keys of the file. TLS keeps the codec threads, because its handshakes are slow. */
     static Properties beside(Properties file, RocketMqRelease release, boolean tls) {
@@ -25,11 +38,9 @@ final class DataPathDefaults {
             // A pop would wait for one replicated write per queue. Either way, its offset moves only after that write.
             defaults.setProperty("appendCkAsync", "true");
         }
-        boolean threadsChosen = Stream.of(
-                        "serverNettyWorkerGroupEnable", "serverWorkerThreads", "serverSelectorThreads")
-                .anyMatch(file::containsKey);
+        boolean threadsChosen = THREAD_KEYS.stream().anyMatch(file::containsKey);
         if (release.has(Trait.OPTIONAL_CODEC_THREADS) && !tls && !threadsChosen) {
-            defaults.setProperty("serverNettyWorkerGroupEnable", "false");
+            defaults.setProperty(CODEC_THREADS, "false");
             defaults.setProperty("serverSelectorThreads", Integer.toString(SOCKET_THREADS));
         }
         return defaults;

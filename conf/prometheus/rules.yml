@@ -311,6 +311,14 @@ groups:
           summary: The TLS certificate of controller {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: Clients that verify the certificate cannot connect after it has expired.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/ControllerCertificateExpires.md'
+      - alert: BrokerCertificateExpires
+        expr: min by (cluster, broker_name, broker_id) (mqcontroller_broker_certificate_expiry_seconds) < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The TLS certificate of replica {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} expires in {{ $value | humanizeDuration }}
+          description: Clients that verify the certificate cannot connect after it has expired.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerCertificateExpires.md'
       - alert: ControllersOpenToEverybody
         expr: max(mqcontroller_open_to_everybody) > 0
         for: 1h

@@ -867,6 +867,27 @@ tests:
       - eval_time: 15m
         alertname: ControllerCertificateExpires
         exp_alerts: []
+  - name: BrokerCertificateExpires fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_broker_certificate_expiry_seconds{cluster="C",broker_name="a",broker_id="2",instance="n0"}', values: '86400x20'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: BrokerCertificateExpires
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: C, broker_name: a, broker_id: "2"}
+            exp_annotations:
+              summary: "The TLS certificate of replica 2 of C/a expires in 1d 0h 0m 0s"
+              description: "Clients that verify the certificate cannot connect after it has expired."
+              runbook_url: "docs/runbooks/BrokerCertificateExpires.md"
+  - name: BrokerCertificateExpires does not fire
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_broker_certificate_expiry_seconds{cluster="C",broker_name="a",broker_id="2",instance="n0"}', values: '2000000x20'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: BrokerCertificateExpires
+        exp_alerts: []
   - name: ControllersOpenToEverybody fires
     interval: 1m
     input_series:

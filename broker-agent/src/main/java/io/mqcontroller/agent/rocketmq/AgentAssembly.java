@@ -98,6 +98,7 @@ final class AgentAssembly {
     private final LogExtentWatch extent;
     private final RebuildRequests rebuilds;
     private final LossTracking losses;
+    private final CertificateRenewal certificates = new CertificateRenewal();
     private final RocketMqBrokerReplica replica;
     private final BrokerAgent agent;
     /** Empty until the broker runs, and if none is wanted. */
@@ -186,7 +187,8 @@ final class AgentAssembly {
                 held,
                 forwarding,
                 peers,
-                durability);
+                durability,
+                certificates);
         agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
         agent.serveTruncations(losses.truncations());
         admission.learnReplicasFrom(agent::replicas);
@@ -320,6 +322,7 @@ final class AgentAssembly {
         timer.scheduleWithFixedDelay(replication::disconnectRemovedSlaves, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(this::checkRebuild, 1, 1, TimeUnit.SECONDS);
         smallFiles.start();
+        certificates.start(broker);
     }
 
     private void checkRebuild() {

@@ -29,6 +29,7 @@ import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final ClientForwarding forwarding;
     private final PeerClient peers;
     private final Supplier<Durability> durability;
+    private final CertificateRenewal certificates;
     private final UnfitNotice unfitNotice = new UnfitNotice(System.out::println);
     private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
             RocketMqRelease.running().toString(),
@@ -103,7 +105,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             HeldWrites held,
             ClientForwarding forwarding,
             PeerClient peers,
-            Supplier<Durability> durability) {
+            Supplier<Durability> durability,
+            CertificateRenewal certificates) {
         store = parts.messages();
         storeConfig = (AgentStoreConfig) store.getMessageStoreConfig();
         replication = parts.replication();
@@ -120,6 +123,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         this.forwarding = forwarding;
         this.peers = peers;
         this.durability = durability;
+        this.certificates = certificates;
     }
 
     @Override
@@ -337,6 +341,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<BrokerRelease> release() {
         return release;
+    }
+
+    @Override
+    public Optional<Instant> certificateExpiry() {
+        return certificates.expiry();
     }
 
     @Override

@@ -147,6 +147,7 @@ public final class ControllerCodec {
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
         replica.durability().ifPresent(settings -> status.setDurability(durability(settings)));
+        replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
         replica.cutOff().ifPresent(status::setCutOff);
         replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
                 .setBrokerVersionWarning(truncated(release.warning())));

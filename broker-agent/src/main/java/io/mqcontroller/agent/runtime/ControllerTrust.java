@@ -21,7 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
@@ -63,11 +62,6 @@ public final class ControllerTrust {
         }
     }
 
-    /** Sockets that are handed out only after their other end has passed this check. */
-    public SSLSocketFactory guard(SSLSocketFactory sockets) {
-        return new VerifyingSockets(sockets, this);
-    }
-
     void verify(SSLSession session) throws SSLPeerUnverifiedException {
         X509Certificate[] chain = Arrays.stream(session.getPeerCertificates())
                 .map(X509Certificate.class::cast)
@@ -95,8 +89,8 @@ public final class ControllerTrust {
                         .noneMatch(uri -> uri.role().equals(RoleUri.CONTROLLER) && clusters.contains(uri.cluster()));
     }
 
-    /** Other blocks of the file, such as a key, are skipped. */
-    private static List<X509Certificate> read(Path file) throws IOException, CertificateException {
+    /** Reads the certificates of a PEM file. Other blocks of the file, such as a key, are skipped. */
+    public static List<X509Certificate> read(Path file) throws IOException, CertificateException {
         List<X509Certificate> certificates = new ArrayList<>();
         Matcher blocks = PEM.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
         while (blocks.find()) {

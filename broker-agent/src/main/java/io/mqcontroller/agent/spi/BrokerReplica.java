@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -128,6 +129,11 @@ public interface BrokerReplica {
 
     /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */
     default Optional<BrokerRelease> release() {
+        return Optional.empty();
+    }
+
+    /** When the broker's TLS certificate expires; empty if it has none. From any thread. */
+    default Optional<Instant> certificateExpiry() {
         return Optional.empty();
     }
 

@@ -200,7 +200,8 @@ final class RequestTranslation {
                 "",
                 BrokerRelease.UNKNOWN,
                 Optional.empty(),
-                Optional.of(durability));
+                Optional.of(durability),
+                0);
     }
 
     private HandOverReport handOver(io.mqcontroller.agent.core.HandOverReport report) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param log how its log compares with its master's; empty: the agent does not compare logs
  * @param cutOff in words: what was cut off the log, and where it is kept; "" if nothing was
  * @param truncations and {@code durability}: empty if the agent does not report them
+ * @param certificateExpiryMs wall-clock time at which the broker's TLS certificate expires; 0: unknown
  */
 public record AgentStatus(
         long leaseRemainingMs,
@@ -27,7 +28,8 @@ public record AgentStatus(
         String cutOff,
         BrokerRelease release,
         Optional<Truncations> truncations,
-        Optional<Durability> durability) {
+        Optional<Durability> durability,
+        long certificateExpiryMs) {
     /** The status of an agent that reports neither truncations nor its settings. */
     public AgentStatus(
             long leaseRemainingMs,
@@ -37,7 +39,7 @@ public record AgentStatus(
             Optional<LogComparison> log,
             String cutOff,
             BrokerRelease release) {
-        this(leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, Optional.empty(), Optional.empty());
+        this(leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, Optional.empty(), Optional.empty(), 0);
     }
 
     public AgentStatus {

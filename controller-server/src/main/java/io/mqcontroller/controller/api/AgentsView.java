@@ -1,6 +1,9 @@
 package io.mqcontroller.controller.api;
 
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupKey;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Totals over the agents of all live replicas, and the state of all slaves; known to the leader only.
@@ -24,8 +27,13 @@ public record AgentsView(
         long longestLagMs,
         long longestLagBytes,
         List<SlaveView> everySlave,
-        List<LogView> alarmingLogs) {
-    public static final AgentsView NONE = new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of());
+        List<LogView> alarmingLogs,
+        Optional<Certificate> firstToExpire) {
+    /** Names a replica, and the wall-clock time at which its TLS certificate expires. */
+    public record Certificate(GroupKey group, BrokerId id, long expiryMs) {}
+
+    public static final AgentsView NONE =
+            new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of(), Optional.empty());
 
     public AgentsView {
         everySlave = List.copyOf(everySlave);

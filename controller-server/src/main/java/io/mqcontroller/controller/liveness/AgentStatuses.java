@@ -16,6 +16,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Truncations;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class AgentStatuses {
         private Optional<Truncations> truncations = Optional.empty();
         private Optional<Durability> durability = Optional.empty();
         private long registeredMs;
+        private long certificateExpiryMs;
         private String unfit = "";
 
         private void take(AgentHeartbeat heartbeat) {
@@ -53,6 +55,7 @@ public final class AgentStatuses {
             writableEpoch = role == AgentRole.MASTER && !blocked ? heartbeat.roleEpoch() : -1;
             leaseRemainingMs = status.leaseRemainingMs();
             fencings = status.fencings();
+            certificateExpiryMs = status.certificateExpiryMs();
             slaves = newer(slaves, status.slaves());
             zone = newer(zone, status.zone());
             log = newer(log, status.log());
@@ -76,7 +79,16 @@ public final class AgentStatuses {
 
         private AgentStatus status() {
             return new AgentStatus(
-                    leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, truncations, durability);
+                    leaseRemainingMs,
+                    fencings,
+                    slaves,
+                    zone,
+                    log,
+                    cutOff,
+                    release,
+                    truncations,
+                    durability,
+                    certificateExpiryMs);
         }
     }
 
@@ -193,7 +205,19 @@ public final class AgentStatuses {
                 slaves.stream().mapToLong(slave -> slave.lag().ms()).max().orElse(-1),
                 slaves.stream().mapToLong(slave -> slave.lag().bytes()).max().orElse(-1),
                 slaves,
-                alarmingLogs);
+                alarmingLogs,
+                firstToExpire());
+    }
+
+    /** Ties are broken by name, because a series that changed its labels would restart the alert's timer. */
+    private Optional<AgentsView.Certificate> firstToExpire() {
+        return agents.entrySet().stream()
+                .filter(agent -> agent.getValue().certificateExpiryMs > 0)
+                .map(agent -> new AgentsView.Certificate(
+                        agent.getKey().group(), agent.getKey().id(), agent.getValue().certificateExpiryMs))
+                .min(Comparator.comparingLong(AgentsView.Certificate::expiryMs)
+                        .thenComparing(AgentsView.Certificate::group)
+                        .thenComparing(AgentsView.Certificate::id));
     }
 
     private static int count(List<SlaveView> slaves, SlaveLag.Source source) {

@@ -33,6 +33,7 @@ import io.mqcontroller.server.metrics.AgentMetrics;
 import io.mqcontroller.server.metrics.ApacheHaMetrics;
 import io.mqcontroller.server.metrics.ApacheMetrics;
 import io.mqcontroller.server.metrics.ApacheNames;
+import io.mqcontroller.server.metrics.BrokerCertificateMetrics;
 import io.mqcontroller.server.metrics.ControllerMetrics;
 import io.mqcontroller.server.metrics.GroupProblemMetrics;
 import io.mqcontroller.server.metrics.LogDamageMetrics;
@@ -326,6 +327,7 @@ final class ControllerDaemon implements AutoCloseable {
         controllerMetrics.watchConfiguration(live::decisiveValuesChecksum);
         new StateMetrics(metrics, loop::checkpoint);
         new LogDamageMetrics(metrics, loop::view);
+        BrokerCertificateMetrics.register(metrics, loop::view);
         if (config.http().metricsPerBroker()) {
             new SlaveMetrics(metrics, loop::view);
         }

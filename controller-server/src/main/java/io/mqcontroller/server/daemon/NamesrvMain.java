@@ -51,7 +51,7 @@ public final class NamesrvMain {
         }
         try {
             if (file.isEmpty() || !wantsController(Path.of(file.get()))) {
-                call(NAME_SERVER, "main", args);
+                NamesrvCertificate.follow(call(NAME_SERVER, "main0", args));
                 return;
             }
         } catch (IllegalArgumentException e) {
@@ -63,6 +63,7 @@ public final class NamesrvMain {
         Callable<AutoCloseable> controller = prepare(loader, file.get(), () -> routed(nameServer.get()));
         // Not "main": that would start Apache's own controller as well.
         nameServer.set(call(NAME_SERVER, "main0", args));
+        NamesrvCertificate.follow(nameServer.get());
         try {
             AutoCloseable running = inside(loader, controller);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(running), "stop-controller"));

@@ -368,7 +368,8 @@ public final class AgentRequests {
                 status.hasTruncations()
                         ? Optional.of(DurabilityMessages.read(status.getTruncations()))
                         : Optional.empty(),
-                status.hasDurability() ? durability(status.getDurability()) : Optional.empty());
+                status.hasDurability() ? durability(status.getDurability()) : Optional.empty(),
+                status.getCertificateExpiryMs());
     }
 
     private Optional<Durability> durability(DurabilitySettings settings) {

@@ -96,7 +96,8 @@ final class Agents {
                     "",
                     BrokerRelease.UNKNOWN,
                     Optional.empty(),
-                    Optional.of(settings));
+                    Optional.of(settings),
+                    0);
         }
 
         BrokerId id() {

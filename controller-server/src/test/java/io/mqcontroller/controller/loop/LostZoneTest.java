@@ -44,7 +44,8 @@ class LostZoneTest {
                     "",
                     BrokerRelease.UNKNOWN,
                     Optional.empty(),
-                    Optional.of(settings));
+                    Optional.of(settings),
+                    0);
             replicas.get(i).beat().value();
         }
         return replicas;

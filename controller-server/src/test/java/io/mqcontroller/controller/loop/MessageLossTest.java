@@ -69,7 +69,8 @@ class MessageLossTest {
                 "",
                 BrokerRelease.UNKNOWN,
                 Optional.of(new Truncations(List.of(tails), 0, 2)),
-                Optional.empty());
+                Optional.empty(),
+                0);
         agents.pass(2_000);
     }
 

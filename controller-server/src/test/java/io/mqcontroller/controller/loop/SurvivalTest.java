@@ -30,8 +30,9 @@ class SurvivalTest {
                 "",
                 BrokerRelease.UNKNOWN,
                 Optional.empty(),
-                Optional.of(new Durability(
-                        allAck, syncFlush, 1, 1, false, 72, "safe", false, false, List.of(), List.of())));
+                Optional.of(
+                        new Durability(allAck, syncFlush, 1, 1, false, 72, "safe", false, false, List.of(), List.of())),
+                0);
         agent.beat().value();
     }
 

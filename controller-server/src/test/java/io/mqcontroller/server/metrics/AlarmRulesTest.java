@@ -158,7 +158,8 @@ class AlarmRulesTest {
                 3_200,
                 4_096,
                 List.of(slave),
-                List.of(new LogView(slave.group(), new BrokerId(2), log)));
+                List.of(new LogView(slave.group(), new BrokerId(2), log)),
+                Optional.of(new AgentsView.Certificate(slave.group(), new BrokerId(2), 1)));
         ControllerView view = new ControllerView(
                 ClusterMetadata.EMPTY
                         .replay(new MetadataRecord.GroupCreated(slave.group(), 1, 0, 0))
@@ -211,6 +212,7 @@ class AlarmRulesTest {
             new AgentMetrics(metrics);
             new SlaveMetrics(metrics, () -> view);
             new LogDamageMetrics(metrics, () -> view);
+            BrokerCertificateMetrics.register(metrics, () -> view);
             new ApacheHaMetrics(metrics, () -> view);
             String page = new String(
                     metrics.page().answer(new HttpPage.Query("", false)).body(), StandardCharsets.UTF_8);

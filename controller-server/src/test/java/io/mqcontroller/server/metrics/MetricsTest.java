@@ -185,7 +185,8 @@ class MetricsTest {
                         3_200,
                         4_096,
                         List.of(slave(2, new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED))),
-                        List.of()),
+                        List.of(),
+                        Optional.empty()),
                 GroupProblems.NONE);
 
         String text = scrape();
@@ -239,7 +240,7 @@ class MetricsTest {
                 0,
                 0,
                 0,
-                new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of()),
+                new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty()),
                 GroupProblems.NONE);
     }
 

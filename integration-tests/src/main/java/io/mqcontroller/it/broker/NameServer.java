@@ -2,11 +2,13 @@ package io.mqcontroller.it.broker;
 
 import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Ports;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,6 +57,19 @@ public final class NameServer implements AutoCloseable {
                         "-c",
                         configuration().toString())),
                 Map.of()));
+    }
+
+    /** Restarts it with {@code bin/mqnamesrv}, as the manual runs it. */
+    public void restartWithLauncher() {
+        close();
+        process = Optional.of(ManagedProcess.start(
+                "mqnamesrv",
+                folder,
+                host.command(List.of(
+                        Checkout.root().resolve("bin/mqnamesrv").toString(),
+                        "-c",
+                        configuration().toString())),
+                Map.of("JAVA_OPTS", jvmOptions + " -Duser.home=" + folder.resolve("home-namesrv"))));
     }
 
     /** True as soon as it answers. A broker that registers before that tries again only after half a minute. */

@@ -2,13 +2,13 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.ControllerTrust;
+import io.mqcontroller.agent.runtime.VerifyingSockets;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLSocketFactory;
@@ -30,14 +30,10 @@ public final class BrokerLogin {
 
     /** Sockets to controllers, as RocketMQ's settings {@code tls.client.*} say it. */
     public static SSLSocketFactory tls() {
-        try {
-            // RocketMQ dials with the JDK's TLS only. This also loads tls.config.file into TlsSystemConfig.
-            SSLSocketFactory sockets =
-                    ((JdkSslContext) TlsHelper.buildSslContext(true)).context().getSocketFactory();
-            return trust().guard(sockets);
-        } catch (IOException | CertificateException e) {
-            throw new IllegalArgumentException("the files of tls.client.* cannot be used: " + e.getMessage(), e);
-        }
+        // RocketMQ dials with the JDK's TLS only. Building its context also loads tls.config.file, which the trust
+        // needs.
+        return new VerifyingSockets(TlsFiles.follow(() -> new VerifyingSockets.Settings(
+                ((JdkSslContext) TlsHelper.buildSslContext(true)).context().getSocketFactory(), trust())));
     }
 
     /**
@@ -47,8 +43,8 @@ public final class BrokerLogin {
     private static ControllerTrust trust() throws IOException {
         if (isVerificationTurnedOff()
                 || TlsSystemConfig.tlsTestModeEnable
-                || isUnset(TlsSystemConfig.tlsClientCertPath)
-                || isUnset(TlsSystemConfig.tlsClientTrustCertPath)) {
+                || !TlsFiles.isSet(TlsSystemConfig.tlsClientCertPath)
+                || !TlsFiles.isSet(TlsSystemConfig.tlsClientTrustCertPath)) {
             return ControllerTrust.BY_ROLE;
         }
         return ControllerTrust.of(
@@ -65,9 +61,5 @@ public final class BrokerLogin {
             }
         }
         return settings.getProperty("tls.client.authServer", "").strip().equalsIgnoreCase("false");
-    }
-
-    private static boolean isUnset(String path) {
-        return path == null || path.isEmpty();
     }
 }

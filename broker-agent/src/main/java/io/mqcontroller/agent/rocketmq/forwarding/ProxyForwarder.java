@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.rocketmq.config.TlsFiles;
 import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
 import io.mqcontroller.agent.runtime.HostPort;
 import io.netty.channel.Channel;
@@ -9,12 +10,12 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.cert.CertificateException;
 import java.util.HashMap;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.TlsHelper;
@@ -31,21 +32,19 @@ public final class ProxyForwarder implements Forwarder {
 
     private static final AttributeKey<UpstreamConnection> UPSTREAM = AttributeKey.valueOf("mqagent-upstream");
 
-    private final Optional<SslContext> tls;
+    private final Optional<Supplier<SslContext>> tls;
 
     /** @param tls empty: the broker connects to others without TLS */
-    ProxyForwarder(Optional<SslContext> tls) {
+    ProxyForwarder(Optional<Supplier<SslContext>> tls) {
         this.tls = tls;
     }
 
     /** A forwarder that uses TLS as the broker's own client does. */
     public static ProxyForwarder of(NettyClientConfig client) {
-        try {
-            return new ProxyForwarder(
-                    client.isUseTLS() ? Optional.of(TlsHelper.buildSslContext(true)) : Optional.empty());
-        } catch (IOException | CertificateException e) {
-            throw new IllegalArgumentException("the files of tls.client.* cannot be used: " + e.getMessage(), e);
-        }
+        return new ProxyForwarder(
+                client.isUseTLS()
+                        ? Optional.of(TlsFiles.follow(() -> TlsHelper.buildSslContext(true)))
+                        : Optional.empty());
     }
 
     static boolean isForwarded(RemotingCommand request) {
@@ -84,7 +83,7 @@ public final class ProxyForwarder implements Forwarder {
             if (upstream != null) {
                 upstream.closeWhenIdle();
             }
-            upstream = new UpstreamConnection(client, broker, header.get(), tls);
+            upstream = new UpstreamConnection(client, broker, header.get(), tls.map(Supplier::get));
             client.attr(UPSTREAM).set(upstream);
         }
         upstream.send(request, response);

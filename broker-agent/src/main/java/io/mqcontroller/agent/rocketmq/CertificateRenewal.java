@@ -1,0 +1,34 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.rocketmq.compat.TlsContexts;
+import io.mqcontroller.agent.rocketmq.config.TlsFiles;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
+import org.jspecify.annotations.NullMarked;
+
+/** Applies renewed TLS files to the running broker, and knows when the certificates in use expire. */
+@NullMarked
+final class CertificateRenewal {
+    private volatile Supplier<Optional<Instant>> expiry = Optional::empty;
+
+    /** Needs RocketMQ's ports to exist. */
+    void start(BrokerController broker) {
+        if (!TlsSystemConfig.tlsTestModeEnable) {
+            expiry = TlsFiles.follow(() -> {
+                TlsContexts.reload(broker);
+                Optional<Instant> end = TlsFiles.expiry();
+                new BrokerLog()
+                        .info("event=tls_files_taken expires="
+                                + end.map(Instant::toString).orElse("never"));
+                return end;
+            });
+        }
+    }
+
+    Optional<Instant> expiry() {
+        return expiry.get();
+    }
+}

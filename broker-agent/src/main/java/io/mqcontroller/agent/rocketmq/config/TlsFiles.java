@@ -1,0 +1,100 @@
+package io.mqcontroller.agent.rocketmq.config;
+
+import io.mqcontroller.agent.runtime.ControllerTrust;
+import io.mqcontroller.proto.config.FileWatch;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps what was built from the broker's TLS files up to date. RocketMQ's clients read those files once, and its servers ignore
+ * a new certificate with an unchanged key.
+ */
+@NullMarked
+public final class TlsFiles {
+    private TlsFiles() {}
+
+    /** Builds something from the files. */
+    public interface Loader<T> {
+        T load() throws IOException, CertificateException;
+    }
+
+    /**
+     * Runs the loader now, and again whenever the files change. The supplier returns its last successful result, without blocking.
+     *
+     * @throws IllegalArgumentException if the first run fails
+     */
+    public static <T> Supplier<T> follow(Loader<T> loader) {
+        try {
+            AtomicReference<T> current = new AtomicReference<>(loader.load());
+            FileWatch watch = new FileWatch(
+                    paths(
+                            TlsSystemConfig.tlsServerCertPath,
+                            TlsSystemConfig.tlsServerKeyPath,
+                            TlsSystemConfig.tlsServerTrustCertPath,
+                            TlsSystemConfig.tlsClientCertPath,
+                            TlsSystemConfig.tlsClientKeyPath,
+                            TlsSystemConfig.tlsClientTrustCertPath),
+                    () -> {
+                        checkClientKey();
+                        return current.getAndSet(loader.load());
+                    },
+                    failure -> LoggerFactory.getLogger("RocketmqBroker")
+                            .warn("agent: event=tls_files_refused the previous TLS files remain in effect", failure));
+            watch.start();
+            return () -> Objects.requireNonNull(current.get());
+        } catch (IOException | CertificateException e) {
+            throw new IllegalArgumentException(
+                    "the files of tls.client.* or tls.server.* cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** The earliest expiry of the broker's certificates; empty if it has none. */
+    public static Optional<Instant> expiry() throws IOException, CertificateException {
+        List<Instant> ends = new ArrayList<>();
+        for (Path file : paths(TlsSystemConfig.tlsServerCertPath, TlsSystemConfig.tlsClientCertPath)) {
+            if (Files.isReadable(file)) {
+                ControllerTrust.read(file).stream()
+                        .limit(1)
+                        .forEach(own -> ends.add(own.getNotAfter().toInstant()));
+            }
+        }
+        return ends.stream().min(Comparator.naturalOrder());
+    }
+
+    /** A client's context accepts a key of another certificate, and then fails each handshake. A server's context rejects it. */
+    private static void checkClientKey() throws IOException {
+        List<Path> pair = paths(TlsSystemConfig.tlsClientCertPath, TlsSystemConfig.tlsClientKeyPath);
+        String password = TlsSystemConfig.tlsClientKeyPassword;
+        if (pair.size() == 2) {
+            SslContextBuilder.forServer(pair.get(0).toFile(), pair.get(1).toFile(), isSet(password) ? password : null)
+                    .build();
+        }
+    }
+
+    /** RocketMQ ignores the files in its test mode. */
+    private static List<Path> paths(@Nullable String... settings) {
+        return TlsSystemConfig.tlsTestModeEnable
+                ? List.of()
+                : Stream.of(settings).filter(TlsFiles::isSet).map(Path::of).toList();
+    }
+
+    static boolean isSet(@Nullable String setting) {
+        return setting != null && !setting.isEmpty();
+    }
+}

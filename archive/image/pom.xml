@@ -153,6 +153,10 @@
                     <from>${project.basedir}/../../integration-tests/rocketmq/5.5.1-proxy/target/lib</from>
                     <into>/opt/rocketmq/lib</into>
                   </path>
+                  <path>
+                    <from>${project.basedir}/../../integration-tests/rocketmq/5.5.1-proxy/target/contents</from>
+                    <into>/opt/rocketmq</into>
+                  </path>
                   <path><from>${project.basedir}/src/broker</from><into>/opt/rocketmq</into></path>
                 </paths>
               </extraDirectories>

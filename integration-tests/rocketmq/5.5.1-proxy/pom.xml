@@ -27,6 +27,23 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
+      <plugin>
+        <!-- The broker image contains these libraries. -->
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>makeBom</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/contents</outputDirectory>
+              <outputName>sbom</outputName>
+              <outputFormat>xml</outputFormat>
+              <skipAttach>true</skipAttach>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

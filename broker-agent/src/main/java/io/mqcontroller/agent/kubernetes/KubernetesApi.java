@@ -39,6 +39,7 @@ public final class KubernetesApi {
     private SSLSocketFactory sockets;
 
     enum Resource {
+        NODE("/api/v1/nodes/%2$s"),
         POD("/api/v1/namespaces/%s/pods/%s"),
         SERVICE("/api/v1/namespaces/%s/services/%s"),
         EVICTION("/api/v1/namespaces/%s/pods/%s/eviction"),

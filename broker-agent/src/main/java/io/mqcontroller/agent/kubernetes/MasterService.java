@@ -34,7 +34,10 @@ public final class MasterService implements MovingAddress {
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-master-service"));
 
     /** Empty while the cluster IP is not known. */
-    private volatile String address;
+    private volatile Optional<ServiceAddress> address;
+
+    /** Outlasts the claim, so that a late registration does not use the next master's port. */
+    private volatile int lastEpoch = 1;
 
     private enum State {
         /** Counts as held: a client that fetched the Pod's address meanwhile would keep it for 30 s, and may not reach it. */
@@ -53,7 +56,7 @@ public final class MasterService implements MovingAddress {
         this.ownIp = ownIp;
         this.registerAgain = registerAgain;
         this.log = log;
-        address = service.address();
+        address = ServiceAddress.parse(service.address(), 1);
     }
 
     @Override
@@ -78,16 +81,17 @@ public final class MasterService implements MovingAddress {
 
     @Override
     public String address(int listenPort) {
-        return address;
+        return address.map(known -> known.inEpoch(lastEpoch)).orElse("");
     }
 
     @Override
     public boolean isHeld() {
-        return claim.get().state() != State.FAILED && !address.isEmpty();
+        return claim.get().state() != State.FAILED && address.isPresent();
     }
 
     @Override
     public void take(int masterEpoch) {
+        lastEpoch = masterEpoch;
         // Between consecutive epochs no other master can have taken the Service.
         Claim uninterrupted = new Claim(masterEpoch - 1, State.PUBLISHED);
         claim.updateAndGet(
@@ -121,7 +125,7 @@ public final class MasterService implements MovingAddress {
                                     + " update the Service " + service.name() + ": " + text,
                             null),
                     () -> log.info(
-                            "event=master_service_updated " + address + " leads here under epoch " + after.epoch()));
+                            "event=master_service_updated " + address(0) + " leads here under epoch " + after.epoch()));
         }
         if (claim.get().equals(after) && !heldAddress().equals(registered)) {
             registerAgain.run();
@@ -129,26 +133,21 @@ public final class MasterService implements MovingAddress {
     }
 
     private Optional<String> heldAddress() {
-        return isHeld() ? Optional.of(address) : Optional.empty();
+        return isHeld() ? Optional.of(address(0)) : Optional.empty();
     }
 
-    /**
-     * Prefers the cluster IP to the Service's DNS name. A consumer introduces itself on a new connection only if its route has that
-     * connection's IP address, and otherwise receives nothing until its next heartbeat.
-     */
     private void readAddress() throws IOException {
-        if (service.address().isEmpty()) {
-            JSONObject spec = api.get(Resource.SERVICE, service.name())
-                    .map(found -> found.getJSONObject("spec"))
-                    .filter(found -> found.containsKey("clusterIP")
-                            && !found.getString("clusterIP").equals("None"))
-                    .orElse(null);
-            if (spec == null) {
-                address = "";
-                throw new IOException("it does not exist, or has no cluster IP");
+        try {
+            address = api.get(Resource.SERVICE, service.name())
+                    .flatMap(found -> ServiceAddress.of(found, service.address()));
+        } catch (IOException e) {
+            // With an advertised address, the permission to read the Service is optional.
+            if (service.address().isEmpty()) {
+                throw e;
             }
-            address = spec.getString("clusterIP") + ":"
-                    + spec.getJSONArray("ports").getJSONObject(0).getIntValue("port");
+        }
+        if (address.isEmpty()) {
+            throw new IOException("it does not exist, or has no cluster IP");
         }
     }
 
@@ -172,13 +171,16 @@ public final class MasterService implements MovingAddress {
                             + MasterEndpoint.EPOCH_ANNOTATION);
                 }
                 if (found.equals(wanted)
-                        || api.update(Resource.ENDPOINT_SLICE, service.name(), wanted.writtenInto(slice.get()))) {
+                        || api.update(
+                                Resource.ENDPOINT_SLICE,
+                                service.name(),
+                                wanted.writtenInto(slice.get(), System.getenv()))) {
                     return Optional.empty();
                 }
             }
             return Optional.of("another writer keeps changing it");
         } catch (IOException | RuntimeException e) {
-            return leadsHere && !address.isEmpty() ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
+            return leadsHere && address.isPresent() ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the races that a real cluster rarely shows, against a mock that stores one EndpointSlice. */
 class MasterServiceTest implements AgentListener {
     private static final String EMPTY = "{\"metadata\": {\"resourceVersion\": \"0\"}, \"addressType\": \"IPv4\"}";
-    private static final String SERVICE = "{\"spec\": {\"clusterIP\": \"%s\", \"ports\": [{\"port\": 10911}]}}";
+    private static final String SERVICE =
+            "{\"spec\": {\"clusterIP\": \"%s\", \"ports\": [{\"port\": 10911}, {\"name\": \"alternate-1\"}, {\"name\": \"vip-0\"}]}}";
     private static final String OWN = "10.0.0.1";
     private static final MasterEndpoint NEWER = new MasterEndpoint(8, "10.0.0.2");
 
@@ -84,7 +85,7 @@ class MasterServiceTest implements AgentListener {
 
     @Test
     void aMasterThatIsReplacedBetweenItsReadAndItsUpdateLoses() {
-        beforeUpdate = () -> store(NEWER.writtenInto(JSON.parseObject(slice)));
+        beforeUpdate = () -> store(NEWER.writtenInto(JSON.parseObject(slice), Map.of()));
         service.take(7);
         awaitLogged("newer epoch 8");
         assertEquals(NEWER, stored());
@@ -144,6 +145,28 @@ class MasterServiceTest implements AgentListener {
         clusterIp = "10.96.0.6";
         await().until(() -> registrations.get() == 1);
         assertEquals("10.96.0.6:10911", service.address(0));
+    }
+
+    @Test
+    void consecutiveEpochsRegisterDifferentPorts() {
+        lead(7);
+        assertEquals("10.96.0.5:10911", service.address(0));
+        service.take(8);
+        assertEquals("10.96.0.5:10912", service.address(0));
+        assertEquals(
+                "mq.example:30912",
+                ServiceAddress.of(JSON.parseObject(SERVICE), "mq.example:30911")
+                        .orElseThrow()
+                        .inEpoch(8));
+    }
+
+    @Test
+    void theEndpointNamesItsPodAndNode() {
+        JSONObject endpoint = NEWER.writtenInto(JSON.parseObject(EMPTY), Map.of("POD_NAME", "a-0", "NODE_NAME", "n"))
+                .getJSONArray("endpoints")
+                .getJSONObject(0);
+        assertEquals("n", endpoint.getString("nodeName"));
+        assertEquals("a-0", endpoint.getJSONObject("targetRef").getString("name"));
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.broker.client.ConsumerManager;
@@ -19,7 +21,11 @@ import org.apache.rocketmq.remoting.protocol.header.GetConsumerListByGroupRespon
  * both directly and through a Service, a virtual IP or the companion. No consumer would take the queues of its second entry.
  */
 public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
-    /** The broker assigns queues by its own list, so that list loses the forwarded connections that have a direct twin. */
+    private static final Comparator<ClientChannelInfo> PREFERRED = Comparator.comparing(DistinctConsumers::isForwarded)
+            .reversed()
+            .thenComparingLong(ClientChannelInfo::getLastUpdateTimestamp);
+
+    /** The broker assigns queues by its own list, so that list keeps one connection of each client: the newest, and a direct one if possible. */
     @Override
     public void doBeforeRequest(String address, RemotingCommand request) {
         if (request.getCode() != RequestCode.QUERY_ASSIGNMENT || request.getBody() == null) {
@@ -31,11 +37,11 @@ public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
         if (members != null) {
             Collection<ClientChannelInfo> connections =
                     members.getChannelInfoTable().values();
-            Set<String> seen = new HashSet<>();
-            connections.stream()
-                    .filter(client -> !isForwarded(client))
-                    .forEach(client -> seen.add(client.getClientId()));
-            connections.removeIf(client -> isForwarded(client) && !seen.add(client.getClientId()));
+            Map<String, ClientChannelInfo> kept = connections.stream()
+                    .collect(Collectors.toMap(
+                            ClientChannelInfo::getClientId, client -> client, BinaryOperator.maxBy(PREFERRED)));
+            connections.removeIf(
+                    client -> !kept.getOrDefault(client.getClientId(), client).equals(client));
         }
     }
 

@@ -33,6 +33,8 @@ broker:
     registerNameServerPeriod: 10000
   # The Service that leads to the master.
   service:
+    # Without it, clients get the master's Pod address, and follow a failover at their next route refresh.
+    enabled: true
     # ClusterIP, NodePort or LoadBalancer.
     type: ClusterIP
     # 0: Kubernetes chooses it.
@@ -40,6 +42,10 @@ broker:
     annotations: {}
     # The host:port that the name servers give to all clients. Default: the Service's cluster IP.
     advertisedAddress: ""
+    # Successive masters take turns on this many consecutive ports. 0: four, or one with an advertisedAddress.
+    ports: 0
+  # Sets brokerZone from the node's label topology.kubernetes.io/zone. It adds a ClusterRole that may read nodes.
+  zoneFromNode: false
   persistence:
     size: 50Gi
     # Default: the cluster's default class.
@@ -114,6 +120,9 @@ image:
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
+
+# Grants the permission that OpenShift demands for writing a Pod's address into an EndpointSlice.
+openShift: false
 
 podSecurityContext:
   runAsNonRoot: true

@@ -10,9 +10,8 @@ spec:
   serviceName: {{ $name }}-headless
   replicas: {{ .Values.replicas }}
   podManagementPolicy: Parallel
-  {{- if eq (toString .Values.updateStrategy) "OnDelete" }}
-  updateStrategy: {type: OnDelete}
-  {{- end }}
+  # Without a type, the API server adds rollingUpdate, which then prevents a change to OnDelete.
+  updateStrategy: {type: {{ .Values.updateStrategy | default "RollingUpdate" }}}
   selector:
     matchLabels: {{- include "mqcontroller.selectorLabels" . | nindent 6 }}
   template:
@@ -85,6 +84,8 @@ spec:
             - {name: JAVA_OPTS, value: {{ . | quote }}}
             {{- end }}
             {{- if $credentials }}
+            # mqctl finds the brokers' credentials there.
+            - {name: ROCKETMQ_HOME, value: /opt/rocketmq}
             - {name: MQCONTROLLER_AUTHENTICATIONENABLED, value: force}
             {{- range list "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
             - name: MQCONTROLLER_{{ upper . }}
@@ -134,6 +135,9 @@ spec:
             - {name: store, mountPath: /var/lib/mqcontroller}
             - {name: configuration, mountPath: /etc/mqcontroller}
             - {name: tmp, mountPath: /tmp}
+            {{- if $credentials }}
+            - {name: credentials, mountPath: /opt/rocketmq/conf/tools.yml, subPath: innerClientAuthenticationCredentials}
+            {{- end }}
             {{- if $tls.secret }}
             - {name: tls, mountPath: /etc/mqcontroller-tls}
             {{- end }}
@@ -142,6 +146,10 @@ spec:
           configMap: {name: {{ $name }}}
         - name: tmp
           emptyDir: {}
+        {{- with $credentials }}
+        - name: credentials
+          secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
         {{- with $tls.secret }}
         - name: tls
           secret: {secretName: {{ . }}, defaultMode: 0440}

@@ -9,7 +9,7 @@ storePathRootDir: /var/lib/mqcontroller/store
 listenPort: {{ .listenPort }}
 haListenPort: {{ add1 .listenPort }}
 probeListenPort: 10913
-masterService: {{ .name }}
+masterService: {{ ternary .name "" .hasService | quote }}
 masterServiceAddress: {{ quote .address }}
 {{- if .root.Values.monitoring.enabled }}
 metricsExporterType: PROM
@@ -27,6 +27,9 @@ authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.L
 {{- define "rocketmq.brokerConf" -}}
 {{- $keys := include "rocketmq.brokerKeys" . | fromYaml }}
 {{- $fromEnvironment := list "brokerIP1" "brokerIP2" "innerClientAuthenticationCredentials" "initAuthenticationUser" }}
+{{- if .values.zoneFromNode }}
+{{- $fromEnvironment = append $fromEnvironment "brokerZone" }}
+{{- end }}
 {{- $reserved := concat (keys $keys) $fromEnvironment | join " " | lower | splitList " " }}
 {{- range $key, $value := .values.configuration }}
 {{- if has (lower $key) $reserved }}

@@ -21,7 +21,12 @@ Most helpers take a workload: (dict "root" $ "name" "RELEASE-namesrv" "component
 {{- fail (printf "groups.%s and groups.%s both advertise %s; give each its own service.advertisedAddress" $other $group $address) }}
 {{- end }}
 {{- end }}
-{{- $_ := set $groups $group (dict "name" $name "group" $group "component" "broker" "address" $address "values" $values) }}
+{{- /* "helm upgrade --reuse-values" brings no defaults for newer values. */}}
+{{- $hasService := dig "enabled" true $values.service }}
+{{- if and $address (not $hasService) }}
+{{- fail (printf "groups.%s: service.advertisedAddress needs the Service; remove it, or set service.enabled" $group) }}
+{{- end }}
+{{- $_ := set $groups $group (dict "name" $name "group" $group "component" "broker" "address" $address "hasService" $hasService "values" $values) }}
 {{- end }}
 {{- end }}
 {{- toYaml $groups }}
@@ -242,4 +247,21 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 {{ include "rocketmq.metadata" . }}
+{{- end }}
+
+{{/* Lets a workload's service account read nodes. These objects have no namespace, so their name includes it. */}}
+{{- define "rocketmq.nodeReader" -}}
+{{- $role := set (omit . "name") "name" (printf "%s.%s" .name .root.Release.Namespace) -}}
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+{{ include "rocketmq.metadata" $role }}
+rules:
+  - {apiGroups: [""], resources: [nodes], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+{{ include "rocketmq.metadata" $role }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $role.name }}}
+subjects:
+  - {kind: ServiceAccount, name: {{ .name }}, namespace: {{ .root.Release.Namespace | quote }}}
 {{- end }}

@@ -13,35 +13,47 @@ kind: ConfigMap
 {{ include "rocketmq.metadata" . }}
 data:
   broker.conf: | {{- .configuration | nindent 4 }}
+{{- if .hasService }}
 ---
-# It has no selector, because the master writes its own address into the EndpointSlice.
-{{ include "rocketmq.service" . }}
+{{ include "rocketmq.masterService" . }}
+{{- end }}
+{{- if .values.zoneFromNode }}
 ---
-# It has no "endpoints", which each upgrade would reset.
-apiVersion: discovery.k8s.io/v1
-kind: EndpointSlice
-{{ include "rocketmq.metadata" . }}
-    kubernetes.io/service-name: {{ .name }}
-    endpointslice.kubernetes.io/managed-by: mqcontroller-agent
-addressType: IPv4
-ports:
-  - {name: broker, port: {{ .listenPort }}, protocol: TCP}
+{{ include "rocketmq.nodeReader" . }}
+{{- end }}
 ---
 {{ include "rocketmq.role" . }}
 rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], resourceNames: [{{ .name }}], verbs: [get, update]}
   - {apiGroups: [""], resources: [services], resourceNames: [{{ .name }}], verbs: [get]}
+  {{- if $.Values.openShift }}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices/restricted], verbs: [create]}
+  {{- end }}
 ---
 {{ include "rocketmq.disruptionBudget" . }}
 ---
 {{ include "rocketmq.statefulSet" . }}
       # On SIGTERM a master hands its role over, and forwards its clients for up to 35 s.
       terminationGracePeriodSeconds: 120
+      {{- if .values.zoneFromNode }}
+      # Once for each Pod, so that a restart of the broker needs no API server.
+      initContainers:
+        - {{ include "rocketmq.container" (dict "root" $ "component" "zone") | indent 10 | trim }}
+          args: [sh, -c, 'node-zone "$NODE_NAME" > /tmp/zone']
+          {{- include "rocketmq.resources" . | nindent 10 }}
+          volumeMounts: [{name: tmp, mountPath: /tmp}]
+          env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+      {{- end }}
       containers:
         - {{ include "rocketmq.container" . | indent 10 | trim }}
+          {{- if .values.zoneFromNode }}
+          args: [sh, -c, 'read -r zone < /tmp/zone && exec env MQBROKER_brokerZone="$zone" broker-init']
+          {{- end }}
           {{- include "rocketmq.resources" . | nindent 10 }}
           volumeMounts: {{- include "rocketmq.volumeMounts" . | nindent 12 }}
           env: {{- include "rocketmq.env" . | nindent 12 }}
+            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
             # Replicas reach each other by Pod address, so replication needs neither DNS nor a ready Pod.
             - {name: MQBROKER_brokerIP1, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: MQBROKER_brokerIP2, valueFrom: {fieldRef: {fieldPath: status.podIP}}}

@@ -5,6 +5,20 @@
     {{- end }}
 {{- end }}
 
+{{/* The alert rules, limited to the series of this release and labelled with it. */}}
+{{- define "rocketmq.rules" -}}
+{{- $selector := printf "namespace=%q,release=%q" .Release.Namespace .Release.Name }}
+{{- $rules := .Files.Get "files/rules.yml" | fromYaml }}
+{{- range $rules.groups }}
+{{- range .rules }}
+{{- $_ := set . "expr" (regexReplaceAll `\b(up|mqcontroller_\w+)\b` .expr (printf "${1}{%s}" $selector) | replace "}{" ",") }}
+{{- $_ = set .annotations "runbook_url" (replace "up{" (printf "up{%s," $selector) .annotations.runbook_url) }}
+{{- $_ = merge .labels (dict "namespace" $.Release.Namespace "release" $.Release.Name) }}
+{{- end }}
+{{- end }}
+{{- toYaml $rules }}
+{{- end }}
+
 {{- if .Values.monitoring.enabled }}
 {{- if .Values.mqcontroller.serviceMonitor.enabled }}
 {{- fail "monitoring.enabled includes the controllers, which would be scraped twice; remove mqcontroller.serviceMonitor.enabled" }}
@@ -25,10 +39,11 @@ spec:
       interval: {{ $.Values.monitoring.interval }}
       relabelings:
         - {targetLabel: job, replacement: {{ last $target }}}
+        - {targetLabel: release, replacement: {{ quote $.Release.Name }}}
 ---
 {{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 {{ include "rocketmq.monitoringMetadata" (dict "root" $ "suffix" "alerts") }}
-spec: {{- .Files.Get "files/rules.yml" | nindent 2 }}
+spec: {{- include "rocketmq.rules" . | nindent 2 }}
 {{- end }}

@@ -6,7 +6,7 @@ remotingListenPort: 8080
 {{- if .Values.global.rocketmq.secured }}
 tlsTestModeEnable: false
 tlsCertPath: /etc/rocketmq-tls/tls.crt
-tlsKeyPath: /etc/rocketmq-tls/tls.key
+tlsKeyPath: /tmp/tls.pem
 # The proxy calls the brokers as their super user, so it must check the clients itself.
 enableAclRpcHookForClusterMode: true
 authenticationEnabled: true
@@ -18,7 +18,7 @@ authorizationMetadataProvider: org.apache.rocketmq.proxy.auth.ProxyAuthorization
 
 {{- if .Values.proxy.enabled }}
 {{- $name := printf "%s-proxy" .Release.Name }}
-{{- $keys := mergeOverwrite (dict "remotingAccessAddr" (printf "%s.%s.svc" $name .Release.Namespace))
+{{- $keys := mergeOverwrite (dict "tlsCertWatchIntervalMs" 5000 "remotingAccessAddr" (printf "%s.%s.svc" $name .Release.Namespace))
       .Values.proxy.configuration (include "rocketmq.proxyKeys" . | fromYaml) }}
 {{- with dict "root" $ "name" $name "component" "proxy" "port" 8081 "signs" true "values" .Values.proxy "configuration" (toPrettyJson $keys) }}
 apiVersion: v1
@@ -49,7 +49,8 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - {{ include "rocketmq.container" . | indent 10 | trim }}
-          args: [mqproxy, -pc, /etc/rocketmq/rmq-proxy.json]
+          {{- $wrapper := ternary (list "with-tls-bundle" "/etc/rocketmq-tls" "/tmp/tls.pem") list $.Values.global.rocketmq.secured }}
+          args: {{ concat $wrapper (list "mqproxy" "-pc" "/etc/rocketmq/rmq-proxy.json") | toJson }}
           {{- include "rocketmq.resources" . | nindent 10 }}
           volumeMounts: {{- include "rocketmq.volumeMounts" . | nindent 12 }}
           env: {{- include "rocketmq.env" . | nindent 12 }}

@@ -37,6 +37,9 @@ kind: Job
   annotations:
     helm.sh/hook: post-install,post-upgrade,post-rollback
     helm.sh/hook-delete-policy: before-hook-creation
+    # Argo CD would otherwise wait for the broken Pod that only this Job replaces.
+    argocd.argoproj.io/hook: Sync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
 spec:
   activeDeadlineSeconds: {{ int $.Values.rollout.timeoutSeconds }}
   ttlSecondsAfterFinished: 86400

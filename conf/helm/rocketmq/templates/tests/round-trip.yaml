@@ -1,7 +1,8 @@
 {{- $groups := list }}
 {{- range include "rocketmq.groups" . | fromYaml }}
-{{- $clusterIp := printf "$(%s_SERVICE_HOST):10911" (.name | upper | replace "-" "_") }}
-{{- $groups = append $groups (printf "%s=%s" .group (.address | default $clusterIp)) }}
+{{- $clusterIp := printf "$(%s_SERVICE_HOST):" (.name | upper | replace "-" "_") }}
+{{- $host := regexReplaceAll "[0-9]+$" .address "" | default $clusterIp }}
+{{- $groups = append $groups (printf "%s=%s" .group (ternary $host "" .hasService)) }}
 {{- end }}
 {{- with dict "root" $ "name" (printf "%s-round-trip" .Release.Name) "component" "test" "signs" true "values" .Values.nameServer }}
 # "helm test RELEASE" sends a message to each group through its Service, and consumes it.

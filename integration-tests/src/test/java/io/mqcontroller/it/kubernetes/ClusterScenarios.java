@@ -15,8 +15,8 @@ import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.grpc.GrpcApplication;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
-import io.mqcontroller.it.process.ManagedProcess;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +44,7 @@ abstract class ClusterScenarios {
     private final Map<String, ReferenceApplication> applications = new LinkedHashMap<>();
 
     private final List<EventWindow> events = new ArrayList<>();
+    private final List<ObservedClient> otherClients = new ArrayList<>();
     private final String variant;
 
     ClusterScenarios(String variant) {
@@ -64,9 +65,23 @@ abstract class ClusterScenarios {
 
     final void awaitFlow() {
         applications.values().forEach(ReferenceApplication::awaitFlow);
+        otherClients.forEach(ObservedClient::awaitFlow);
     }
 
-    private void createTopic(String topic) {
+    /** Keeps a further client running through the remaining events. */
+    final void observe(ObservedClient client) {
+        otherClients.add(client);
+        client.awaitFlow();
+    }
+
+    final ObservedClient grpcClient(ClientHost host) {
+        createTopic("grpc");
+        shell.run("kubectl rollout status deployment/mq-proxy --timeout=4m");
+        return new ObservedClient(
+                "gRPC", host.grpcClient(release.host("proxy") + ":8081 grpc 200"), GrpcApplication.CONSUMERS);
+    }
+
+    final void createTopic(String topic) {
         assertContains(
                 "success",
                 release.mqadmin("updateTopic -c DefaultCluster -r 4 -w 4 -a +message.type=NORMAL -t " + topic));
@@ -75,6 +90,7 @@ abstract class ClusterScenarios {
     @AfterAll
     final void nothingAcknowledgedIsLost() {
         try (release) {
+            otherClients.forEach(ObservedClient::close);
             applications.values().forEach(ReferenceApplication::stopSending);
             assertAll(applications.entrySet().stream().map(entry -> () -> finish(entry.getKey(), entry.getValue())));
         }
@@ -136,8 +152,7 @@ abstract class ClusterScenarios {
     @Order(5)
     final void aMasterOnAPartitionedNodeIsReplacedAndNeverTakesTheServiceBack(boolean withLeader) {
         Pod master = release.master();
-        Pod successor = release.slave();
-        release.leadFrom(withLeader ? master.node() : successor.node());
+        release.leadFrom(withLeader ? master.node() : release.slave().node());
         measure("partition-node" + (withLeader ? "-with-leader" : ""), () -> {
             try {
                 // The node keeps its carrier, so it learns nothing from its own interface.
@@ -148,7 +163,7 @@ abstract class ClusterScenarios {
                 shell.run("ip link set " + master.node() + " master hub");
             }
         });
-        assertEquals(successor.name(), release.master().name());
+        assertNotEquals(master.name(), release.master().name());
     }
 
     /** A closed socket that still had the request would deliver it later, and the name server would drop the shared address. */
@@ -195,21 +210,6 @@ abstract class ClusterScenarios {
         before.forEach(pod -> assertNotEquals(pod.ip(), release.pod(pod.name()).ip(), pod.name()));
     }
 
-    /** Adds the proxy, which must restart nothing, and uses it from this host. */
-    final void sendAndConsumeByGrpc(ClientHost host) {
-        List<Pod> before = release.pods();
-        createTopic("grpc");
-        shell.run(UPGRADE + "--set proxy.enabled=true");
-        shell.run("kubectl rollout status deployment/mq-proxy --timeout=2m");
-        try (ManagedProcess client = host.grpcClient(release.host("proxy") + ":8081 grpc 200")) {
-            await("a gRPC client receives its message")
-                    .failFast(() -> assertTrue(client.isRunning(), () -> client.tail(40)))
-                    .untilAsserted(() -> assertContains("RECV ", client.tail(40)));
-            client.endInput(60);
-        }
-        assertEquals(before, release.pods());
-    }
-
     /** The command that signals the broker's process in its container. */
     static String signal(Pod pod, String signal) {
         return "kubectl exec " + pod.name() + " -- sh -c 'kill -" + signal
@@ -244,7 +244,10 @@ abstract class ClusterScenarios {
         awaitFlow();
         long endMs = System.currentTimeMillis();
         events.add(new EventWindow(name, sinceMs, sinceMs, endMs));
-        Report.line("kubernetes " + variant + " " + name + " took=" + (endMs - sinceMs) / 1_000 + "s");
+        Report.line("kubernetes " + variant + " " + name + " took=" + (endMs - sinceMs) / 1_000 + "s "
+                + otherClients.stream()
+                        .map(client -> client.pausesSince(sinceMs))
+                        .toList());
     }
 
     static void assertContains(String expected, String text) {

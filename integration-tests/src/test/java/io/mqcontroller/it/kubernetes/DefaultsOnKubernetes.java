@@ -21,7 +21,16 @@ class DefaultsOnKubernetes extends ClusterScenarios {
     @BeforeAll
     void install() {
         release.install("");
-        startApplications(release.host("namesrv") + ":9876", ClientHost.inPod(shell));
+        String nameServer = release.host("namesrv") + ":9876";
+        ClientHost pod = ClientHost.inPod(shell);
+        startApplications(nameServer, pod);
+        createTopic("old");
+        ClientHost old = pod.with(
+                "-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false -Dcom.rocketmq.sendMessageWithVIPChannel=true");
+        observe(new ObservedClient(
+                "Java with the defaults of 4.4",
+                old.client("produce-ordinarily " + nameServer + " old old 5 30000"),
+                List.of()));
     }
 
     @Test
@@ -156,7 +165,11 @@ class DefaultsOnKubernetes extends ClusterScenarios {
         String mayUpdate = "kubectl auth can-i --as system:serviceaccount:defaults:mq-broker-b update endpointslices/";
         assertEquals("yes", shell.run(mayUpdate + "mq-broker-b"));
         assertEquals("no", shell.fail(mayUpdate + "mq-broker-a"));
-        sendAndConsumeByGrpc(ClientHost.inPod(shell));
+        shell.run(UPGRADE + "--set proxy.enabled=true");
+        try (ObservedClient client = grpcClient(ClientHost.inPod(shell))) {
+            client.awaitFlow();
+        }
+        before.forEach(pod -> assertEquals(pod, release.pod(pod.name())));
     }
 
     @Test
@@ -176,5 +189,22 @@ class DefaultsOnKubernetes extends ClusterScenarios {
         });
         assertContains("n1b", release.mqctl("node list"));
         release.mqctl("health");
+    }
+
+    @Test
+    @Order(18)
+    void aGroupRunsWithoutItsService() {
+        shell.run(UPGRADE + "--set groups.broker-b.service.enabled=false");
+        shell.fail("kubectl get service mq-broker-b");
+        shell.run("helm test mq --filter name=mq-round-trip");
+    }
+
+    @Test
+    @Order(19)
+    void theControllersChartChangesToOnDelete() {
+        String chart = " alone \"$ROOT/conf/helm/mqcontroller\" --namespace default --set nodeSelector.no=node";
+        shell.run("helm install" + chart);
+        shell.run("helm upgrade" + chart + " --set updateStrategy=OnDelete");
+        shell.run("helm uninstall alone --namespace default");
     }
 }

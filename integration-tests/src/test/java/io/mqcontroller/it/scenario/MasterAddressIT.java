@@ -1,5 +1,7 @@
 package io.mqcontroller.it.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.GroupView;
@@ -8,6 +10,8 @@ import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,14 +30,19 @@ class MasterAddressIT extends NetworkScenario {
     }
 
     @Test
-    void aMachineThatIsGoneIsNotMissed() {
+    void aMachineThatIsGoneIsNotMissed() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();
-        try (Workload workload = Workload.startOrdinary(cluster, NEVER_MS)) {
+        try (Workload workload = Workload.startOrdinary(cluster, NEVER_MS);
+                Socket neverClosed = new Socket("192.0.2.200", 10_911)) {
             long goneAtMs = System.currentTimeMillis();
             network.unplug(old.host());
+            neverClosed.getOutputStream().write(0);
             cluster.awaitGroup("another master", 60, view -> view.masterEpoch() > before.masterEpoch());
             workload.awaitMore(100);
+            // Unlike a Service, the new holder of the address resets the connections of clients that never give up.
+            neverClosed.setSoTimeout(60_000);
+            assertThrows(SocketException.class, neverClosed.getInputStream()::read);
             network.heal(); // With the address still on the old master's machine.
             cluster.awaitAllInSync();
             workload.awaitMore(100);

@@ -46,6 +46,12 @@ class CertificateRenewalIT {
                     () -> metrics(servers),
                     page -> page.matches("(?s).*broker_certificate_expiry_seconds\\S+broker-a\\S+ 8\\d{4}\\..*"));
 
+            forEachServer(servers, "cp ../next/$each/cert.pem $each");
+            servers.await(
+                    "the master rejects a certificate without its key",
+                    30,
+                    () -> master.hasLogged("tls_files_refused"));
+
             // As with a self-signed certificate, no file trusts both CAs in between.
             forEachServer(servers, "cp ../next/$each/*.pem $each");
             awaitNewCertificates(servers);

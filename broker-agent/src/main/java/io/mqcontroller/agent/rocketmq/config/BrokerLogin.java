@@ -30,8 +30,7 @@ public final class BrokerLogin {
 
     /** Sockets to controllers, as RocketMQ's settings {@code tls.client.*} say it. */
     public static SSLSocketFactory tls() {
-        // RocketMQ dials with the JDK's TLS only. Building its context also loads tls.config.file, which the trust
-        // needs.
+        // RocketMQ dials with the JDK's TLS only. This also loads tls.config.file, which the trust needs.
         return new VerifyingSockets(TlsFiles.follow(() -> new VerifyingSockets.Settings(
                 ((JdkSslContext) TlsHelper.buildSslContext(true)).context().getSocketFactory(), trust())));
     }

@@ -25,7 +25,7 @@ public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
             .reversed()
             .thenComparingLong(ClientChannelInfo::getLastUpdateTimestamp);
 
-    /** The broker assigns queues by its own list, so that list keeps one connection of each client: the newest, and a direct one if possible. */
+    /** The broker assigns queues by its own list, so only each client's newest connection stays, and a direct one if possible. */
     @Override
     public void doBeforeRequest(String address, RemotingCommand request) {
         if (request.getCode() != RequestCode.QUERY_ASSIGNMENT || request.getBody() == null) {

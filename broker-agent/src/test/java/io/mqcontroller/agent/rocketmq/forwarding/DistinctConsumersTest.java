@@ -1,0 +1,43 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.broker.client.ConsumerManager;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+@Tag("stores")
+class DistinctConsumersTest {
+    @Test
+    void aClientOnTwoPortsOfAServiceKeepsItsNewerConnection() {
+        ConsumerManager consumers = new ConsumerManager(null, 0);
+        ConsumerGroupInfo group = new ConsumerGroupInfo("g");
+        consumers.getConsumerTable().put("g", group);
+        connect(group, "a", 1);
+        Set<Channel> expected = Set.of(connect(group, "a", 2), connect(group, "b", 1));
+        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.QUERY_ASSIGNMENT, null);
+        request.setBody("{\"consumerGroup\": \"g\"}".getBytes(StandardCharsets.UTF_8));
+
+        new DistinctConsumers(consumers).doBeforeRequest("", request);
+
+        assertEquals(expected, group.getChannelInfoTable().keySet());
+    }
+
+    private static Channel connect(ConsumerGroupInfo group, String clientId, long heartbeatMs) {
+        ClientChannelInfo client = new ClientChannelInfo(new EmbeddedChannel(), clientId, LanguageCode.JAVA, 0);
+        client.setLastUpdateTimestamp(heartbeatMs);
+        group.getChannelInfoTable().put(client.getChannel(), client);
+        return client.getChannel();
+    }
+}

@@ -5,7 +5,7 @@
 
   <groupId>io.mqcontroller</groupId>
   <artifactId>mqcontroller</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>mqcontroller</name>
   <description>A controller for RocketMQ broker groups: its own Raft, fast failover, nothing lost.</description>
@@ -33,7 +33,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that the same sources give the same bytes. -->
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
 
     <netty.version>4.2.21.Final</netty.version>
     <!-- The native library of 11.8 needs the libstdc++ of GCC 6 (GLIBCXX_3.4.22), which RHEL 7 and CentOS 7 do not have. -->

@@ -13,11 +13,9 @@ final class FirstElectionForecast {
     private FirstElectionForecast() {}
 
     static void addTo(Report report, GroupDetails group, long target) {
-        long end = group.getReplicasList().stream()
-                .filter(replica -> replica.getBrokerId() == target)
-                .mapToLong(ReplicaDetails::getMaxOffset)
-                .findFirst()
-                .orElse(-1);
+        long end = Groups.findReplica(group, target)
+                .map(ReplicaDetails::getMaxOffset)
+                .orElse(-1L);
         long lacks = 0;
         List<Object> replicas = new ArrayList<>();
         for (ReplicaDetails replica : group.getReplicasList()) {

@@ -76,9 +76,7 @@ public final class GroupReports {
     }
 
     public static Optional<ReplicaDetails> masterOf(GroupDetails group) {
-        return group.getReplicasList().stream()
-                .filter(replica -> replica.getBrokerId() == group.getMaster())
-                .findFirst();
+        return Groups.findReplica(group, group.getMaster());
     }
 
     /** Said instead of a list of none. */

@@ -13,11 +13,9 @@ final class LossForecast {
     private LossForecast() {}
 
     static void addTo(Report report, GroupDetails group, long target) {
-        long end = group.getReplicasList().stream()
-                .filter(replica -> replica.getBrokerId() == target)
-                .mapToLong(ReplicaDetails::getMaxOffset)
-                .findFirst()
-                .orElse(-1);
+        long end = Groups.findReplica(group, target)
+                .map(ReplicaDetails::getMaxOffset)
+                .orElse(-1L);
         Optional<ReplicaDetails> longest = group.getReplicasList().stream()
                 .filter(replica ->
                         knownEnd(replica) >= 0 && (replica.getBrokerId() != target || knownEnd(replica) > end))

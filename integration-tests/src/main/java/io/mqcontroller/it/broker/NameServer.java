@@ -72,6 +72,10 @@ public final class NameServer implements AutoCloseable {
                 Map.of("JAVA_OPTS", jvmOptions + " -Duser.home=" + folder.resolve("home-namesrv"))));
     }
 
+    public boolean hasLogged(String text) {
+        return process.orElseThrow().lines().stream().anyMatch(line -> line.contains(text));
+    }
+
     /** True as soon as it answers. A broker that registers before that tries again only after half a minute. */
     public boolean isReady() {
         return process.map(started -> started.tail(LINES_OF_A_START).contains("boot success"))

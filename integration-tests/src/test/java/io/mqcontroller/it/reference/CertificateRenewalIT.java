@@ -48,9 +48,10 @@ class CertificateRenewalIT {
 
             forEachServer(servers, "cp ../next/$each/cert.pem $each");
             servers.await(
-                    "the master rejects a certificate without its key",
+                    "the master and the name server reject a certificate without its key",
                     30,
-                    () -> master.hasLogged("tls_files_refused"));
+                    () -> master.hasLogged("tls_files_refused")
+                            && servers.nameServer().hasLogged("is not the key of"));
 
             // As with a self-signed certificate, no file trusts both CAs in between.
             forEachServer(servers, "cp ../next/$each/*.pem $each");

@@ -2,7 +2,12 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.runtime.ControllerTrust;
 import io.mqcontroller.proto.config.FileWatch;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +56,14 @@ public final class TlsFiles {
                             TlsSystemConfig.tlsClientKeyPath,
                             TlsSystemConfig.tlsClientTrustCertPath),
                     () -> {
-                        checkClientKey();
+                        checkPair(
+                                TlsSystemConfig.tlsServerCertPath,
+                                TlsSystemConfig.tlsServerKeyPath,
+                                TlsSystemConfig.tlsServerKeyPassword);
+                        checkPair(
+                                TlsSystemConfig.tlsClientCertPath,
+                                TlsSystemConfig.tlsClientKeyPath,
+                                TlsSystemConfig.tlsClientKeyPassword);
                         return current.getAndSet(loader.load());
                     },
                     failure -> LoggerFactory.getLogger("RocketmqBroker")
@@ -77,14 +89,35 @@ public final class TlsFiles {
         return ends.stream().min(Comparator.naturalOrder());
     }
 
-    /** A client's context accepts a key of another certificate, and then fails each handshake. A server's context rejects it. */
-    private static void checkClientKey() throws IOException {
-        List<Path> pair = paths(TlsSystemConfig.tlsClientCertPath, TlsSystemConfig.tlsClientKeyPath);
-        String password = TlsSystemConfig.tlsClientKeyPassword;
-        if (pair.size() == 2) {
-            SslContextBuilder.forServer(pair.get(0).toFile(), pair.get(1).toFile(), isSet(password) ? password : null)
-                    .build();
+    /** A TLS context accepts the key of another certificate, and then fails each handshake. So this tries one, in memory. */
+    private static void checkPair(@Nullable String certificate, @Nullable String key, @Nullable String password)
+            throws IOException {
+        List<Path> pair = paths(certificate, key);
+        if (pair.size() < 2) {
+            return;
         }
+        EmbeddedChannel server = channelOf(SslContextBuilder.forServer(
+                pair.get(0).toFile(), pair.get(1).toFile(), isSet(password) ? password : null));
+        EmbeddedChannel client =
+                channelOf(SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE));
+        try {
+            while (!client.outboundMessages().isEmpty()) {
+                server.writeInbound(client.<Object>readOutbound());
+                while (!server.outboundMessages().isEmpty()) {
+                    client.writeInbound(server.<Object>readOutbound());
+                }
+            }
+        } catch (DecoderException e) {
+            throw new IOException(key + " is not the key of " + certificate, e);
+        } finally {
+            client.finishAndReleaseAll();
+            server.finishAndReleaseAll();
+        }
+    }
+
+    private static EmbeddedChannel channelOf(SslContextBuilder side) throws IOException {
+        return new EmbeddedChannel(
+                side.sslProvider(SslProvider.JDK).build().newHandler(UnpooledByteBufAllocator.DEFAULT));
     }
 
     /** RocketMQ ignores the files in its test mode. */

@@ -20,6 +20,7 @@ import org.apache.rocketmq.broker.controller.ReplicasManager;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
+import org.apache.rocketmq.remoting.protocol.body.TopicConfigSerializeWrapper;
 import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 
 /** Calls the {@link AgentAssembly} at the steps of RocketMQ's start and stop. */
@@ -29,6 +30,7 @@ final class AgentBrokerController extends BrokerController {
     private final BrokerAdmission admission;
     private final Optional<Path> setAsideAtStart;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final RouteRegistration registration = new RouteRegistration(this, () -> shutdown);
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
@@ -124,13 +126,14 @@ final class AgentBrokerController extends BrokerController {
                 : super.getPutMessageFutureExecutor();
     }
 
-    /** The name server may still name the old master; a slave follows the one that the controllers name, if they do. */
     @Override
-    protected void handleRegisterBrokerResult(List<RegisterBrokerResult> results, boolean checkOrderConfig) {
+    protected void doRegisterBrokerAll(boolean checkOrderConfig, boolean oneway, TopicConfigSerializeWrapper topics) {
+        List<RegisterBrokerResult> results = registration.register(topics, oneway);
+        // A name server may still name the old master, so a slave prefers the one that the controllers name.
         SlaveRole following = parts == null ? null : parts.roles().following();
         updateMasterHAServerAddrPeriodically =
                 following == null || following.masterHaAddress().isEmpty();
-        super.handleRegisterBrokerResult(results, checkOrderConfig);
+        handleRegisterBrokerResult(results, checkOrderConfig);
         getSlaveSynchronize().setMasterAddr(following == null ? null : following.masterAddress());
     }
 

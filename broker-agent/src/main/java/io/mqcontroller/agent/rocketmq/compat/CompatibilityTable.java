@@ -206,6 +206,11 @@ public final class CompatibilityTable {
         LITE_PARENT(LITE_SUBSCRIPTION, "topic", STRING, Trait.LITE_TOPICS),
         LITE_QUEUES(LITE_SUBSCRIPTION, "liteTopicSet", "Ljava/util/Set;", Trait.LITE_TOPICS),
         CONFIGURATION("broker/BrokerController", "configuration", type("remoting/Configuration")),
+        REGISTER(
+                "broker/out/BrokerOuterAPI",
+                "registerBroker",
+                "(Ljava/lang/String;ZI" + type("remoting/protocol/header/namesrv/RegisterBrokerRequestHeader") + "[B)"
+                        + type("remoting/protocol/namesrv/RegisterBrokerResult")),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
         TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"));
@@ -247,7 +252,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + BROKER,
                             "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
                             "setRequestPipeline getPutMessageFutureExecutor",
-                            "registerProcessor getBrokerAddr handleRegisterBrokerResult start startServiceWithoutCondition",
+                            "registerProcessor getBrokerAddr doRegisterBrokerAll start startServiceWithoutCondition",
                             "shutdown shutdownBasicService"),
                     overrides(
                             ROCKETMQ + "broker/controller/ReplicasManager",

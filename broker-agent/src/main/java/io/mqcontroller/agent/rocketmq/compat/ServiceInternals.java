@@ -5,11 +5,14 @@ import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.remoting.Configuration;
+import org.apache.rocketmq.remoting.protocol.header.namesrv.RegisterBrokerRequestHeader;
+import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,5 +61,17 @@ public final class ServiceInternals {
     public static void clear(PopBufferMergeService popped) {
         ((Map<?, ?>) get(Hidden.POPPED, popped)).clear();
         ((Map<?, ?>) get(Hidden.POPPED_OFFSETS, popped)).clear();
+    }
+
+    /** Registers with one name server, and throws {@link IllegalStateException} if that fails. A one-way request has no result. */
+    public static Optional<RegisterBrokerResult> register(
+            BrokerController broker,
+            String nameServer,
+            boolean oneway,
+            RegisterBrokerRequestHeader header,
+            byte[] body) {
+        int timeoutMs = broker.getBrokerConfig().getRegisterBrokerTimeoutMills();
+        return Optional.ofNullable((RegisterBrokerResult) HiddenAccess.resultOf(
+                Hidden.REGISTER, broker.getBrokerOuterAPI(), nameServer, oneway, timeoutMs, header, body));
     }
 }

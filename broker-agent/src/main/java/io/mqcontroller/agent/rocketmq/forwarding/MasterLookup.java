@@ -1,10 +1,19 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the broker to forward to. Belongs to the thread of the {@link Relay}. */
 @NullMarked
@@ -14,6 +23,8 @@ final class MasterLookup {
     private final RoutedBroker broker;
     private final BooleanSupplier hasPermit;
     private final BooleanSupplier stopping;
+    private final Executor thread = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-master-lookup"));
+    private @Nullable CompletableFuture<Optional<String>> pending;
     private Optional<String> found = Optional.empty();
     private boolean doubted = true;
     private long lookedUpNanos = System.nanoTime();
@@ -24,7 +35,7 @@ final class MasterLookup {
         this.stopping = stopping;
     }
 
-    /** This broker itself after its promotion, or after a switchover that was called off. May block. */
+    /** This broker itself after its promotion, or after a switchover that was called off. May block briefly. */
     Optional<String> current() {
         if (hasPermit.getAsBoolean()) {
             return Optional.of(broker.ownAddress());
@@ -34,12 +45,30 @@ final class MasterLookup {
         if (followed.isPresent()) {
             return followed.map(FollowedMaster::address);
         }
-        if ((doubted || found.isEmpty()) && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
-            found = broker.lookUpMaster();
+        if (pending == null && (doubted || found.isEmpty()) && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
+            pending = CompletableFuture.supplyAsync(broker::lookUpMaster, thread);
+            found = Optional.empty();
             doubted = false;
-            lookedUpNanos = System.nanoTime();
+        }
+        if (pending != null) {
+            await(pending);
         }
         return found;
+    }
+
+    /** A name server may hang, while the agent is about to learn the master from the controllers. */
+    private void await(CompletableFuture<Optional<String>> lookup) {
+        try {
+            found = lookup.get(LOOKUP_PERIOD_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException stillPending) {
+            return;
+        } catch (ExecutionException e) {
+            LoggerFactory.getLogger("RocketmqBroker").warn("agent: the master could not be looked up", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        pending = null;
+        lookedUpNanos = System.nanoTime();
     }
 
     boolean isThisBroker(String master) {

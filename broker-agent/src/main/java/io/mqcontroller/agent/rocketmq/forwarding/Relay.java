@@ -140,7 +140,7 @@ final class Relay {
 
     private void drain() {
         paused = false;
-        Optional<String> master = queue.isEmpty() ? Optional.empty() : findMaster();
+        Optional<String> master = queue.isEmpty() ? Optional.empty() : masters.current();
         queue.stream()
                 .filter(entry -> closed || isOverdue(entry) || (master.isEmpty() && failsFast(entry)))
                 .forEach(this::giveUp);
@@ -150,15 +150,6 @@ final class Relay {
         }
         if (!queue.isEmpty()) {
             pause();
-        }
-    }
-
-    private Optional<String> findMaster() {
-        try {
-            return masters.current();
-        } catch (RuntimeException e) {
-            LOG.warn("agent: the master could not be looked up", e);
-            return Optional.empty();
         }
     }
 

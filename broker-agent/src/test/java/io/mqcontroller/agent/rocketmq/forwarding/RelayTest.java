@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -56,6 +57,16 @@ class RelayTest extends RoutingFixture {
         second.response().completeExceptionally(new Forwarder.NotSentException("cannot connect"));
         next(forwarded).respond(ResponseCode.SUCCESS);
         assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+    }
+
+    @Test
+    void aHungNameServerDelaysNoSendOnceTheAgentKnowsTheMaster() throws Exception {
+        nameServerResponds = new CompletableFuture<>();
+        arrive(send());
+        next(lookups);
+        follow(true);
+        assertEquals(MASTER, next(forwarded).broker());
+        nameServerResponds.complete(null);
     }
 
     @Test

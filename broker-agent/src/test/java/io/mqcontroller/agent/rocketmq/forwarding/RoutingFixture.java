@@ -38,6 +38,7 @@ abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
     final BlockingQueue<RemotingCommand> responses = new LinkedBlockingQueue<>();
     final BlockingQueue<RemotingCommand> servedHere = new LinkedBlockingQueue<>();
     final BlockingQueue<Forwarded> forwarded = new LinkedBlockingQueue<>();
+    final BlockingQueue<Boolean> lookups = new LinkedBlockingQueue<>();
     final ClientForwarding forwarding = new ClientForwarding(
             this,
             writes::mayBegin,
@@ -59,6 +60,7 @@ abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
 
     volatile Optional<FollowedMaster> followed = Optional.empty();
     volatile Optional<String> listedMaster = Optional.empty();
+    volatile CompletableFuture<Void> nameServerResponds = CompletableFuture.completedFuture(null);
     volatile boolean stale;
     volatile boolean closedToConsumers;
 
@@ -134,6 +136,8 @@ abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
 
     @Override
     public Optional<String> lookUpMaster() {
+        lookups.add(true);
+        nameServerResponds.join();
         return listedMaster;
     }
 

@@ -1,0 +1,73 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Calls all name servers in parallel. Each gets its calls in order, and one that hangs delays no other. */
+@NullMarked
+final class NameServerCalls {
+    /** How long a caller waits for the other name servers after the first result. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Older calls are dropped. The periodic registration repairs that. */
+    private static final int MAX_QUEUED = 32;
+
+    private final Object monitor;
+    private final Map<String, Executor> threads = new HashMap<>();
+
+    /** @param monitor guards this object, and is released while a caller waits */
+    NameServerCalls(Object monitor) {
+        this.monitor = monitor;
+    }
+
+    /**
+     * Returns the results that have arrived in time.
+     *
+     * @param call takes a name server's address; must not throw
+     */
+    <T> List<T> callAll(List<String> addresses, Function<String, Optional<T>> call, long timeoutMs)
+            throws InterruptedException {
+        List<Optional<T>> outcomes = new ArrayList<>();
+        synchronized (monitor) {
+            for (String address : addresses) {
+                threads.computeIfAbsent(address, unused -> newThread()).execute(() -> {
+                    Optional<T> outcome = call.apply(address);
+                    synchronized (monitor) {
+                        outcomes.add(outcome);
+                        monitor.notifyAll();
+                    }
+                });
+            }
+            long leftNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+            while (outcomes.size() < addresses.size() && leftNanos > 0) {
+                long beganNanos = System.nanoTime();
+                TimeUnit.NANOSECONDS.timedWait(monitor, leftNanos);
+                leftNanos -= System.nanoTime() - beganNanos;
+                if (outcomes.stream().anyMatch(Optional::isPresent)) {
+                    leftNanos = Math.min(leftNanos, GRACE_NANOS);
+                }
+            }
+            return outcomes.stream().flatMap(Optional::stream).toList();
+        }
+    }
+
+    private static Executor newThread() {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                1,
+                TimeUnit.MINUTES,
+                new ArrayBlockingQueue<>(MAX_QUEUED),
+                BrokerAgent.daemons("mqagent-name-server"),
+                new ThreadPoolExecutor.DiscardOldestPolicy());
+    }
+}

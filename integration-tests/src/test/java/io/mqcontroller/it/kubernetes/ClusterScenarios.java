@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ClusterScenarios {
     static final String POD_LOGS = "\"$IT_KUBERNETES\"/cluster/node*/kept-logs";
+    /** Four nodes share the cores. At the full rate, the pauses would measure only their overload. */
+    private static final String LOW_RATE = "-Dit.slowdown=5";
 
     final Shell shell;
     final HelmRelease release;
@@ -58,7 +60,7 @@ abstract class ClusterScenarios {
             applications.put(
                     host.name(),
                     new ReferenceApplication(
-                            host.client("application " + nameServer + " " + host.name() + " broker-a")));
+                            host.with(LOW_RATE).client("application " + nameServer + " " + host.name() + " broker-a")));
         }
         applications.values().forEach(ReferenceApplication::awaitBalanced);
     }
@@ -153,11 +155,13 @@ abstract class ClusterScenarios {
     final void aMasterOnAPartitionedNodeIsReplacedAndNeverTakesTheServiceBack(boolean withLeader) {
         Pod master = release.master();
         release.leadFrom(withLeader ? master.node() : release.slave().node());
+        int epoch = release.masterEpoch();
         measure("partition-node" + (withLeader ? "-with-leader" : ""), () -> {
             try {
                 // The node keeps its carrier, so it learns nothing from its own interface.
-                failOver("ip link set " + master.node() + " nomaster");
+                shell.run("ip link set " + master.node() + " nomaster");
                 assertAbandonsItsRegistration(master);
+                awaitMasterAfter(epoch);
                 awaitFlow();
             } finally {
                 shell.run("ip link set " + master.node() + " master hub");
@@ -219,6 +223,10 @@ abstract class ClusterScenarios {
     final void failOver(String command) {
         int epoch = release.masterEpoch();
         shell.run(command);
+        awaitMasterAfter(epoch);
+    }
+
+    private void awaitMasterAfter(int epoch) {
         await("the Service has a new master").until(() -> release.masterEpoch() > epoch);
     }
 

@@ -30,6 +30,11 @@ public final class WriteAdmission {
         hadMinimum = hasMinimum;
     }
 
+    /** A lease that has just expired is often renewed, or the broker learns of a successor and forwards the writes. */
+    public void onLeaseExpiry(long nowMs) {
+        holdUntilMs = nowMs + HOLD_MS;
+    }
+
     /** The broker is giving up the master's role, so a wait here is useless. */
     public void onDemotion() {
         holdUntilMs = SharedState.NEVER;

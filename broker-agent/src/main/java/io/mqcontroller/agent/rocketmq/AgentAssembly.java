@@ -25,8 +25,10 @@ import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
+import io.mqcontroller.agent.rocketmq.peers.PeerKeepAlive;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
@@ -95,6 +97,8 @@ final class AgentAssembly {
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
     private final PeerClient peers;
+    private final FollowerLoop keepAlive =
+            new FollowerLoop("mqagent-keep-alive", "the keep-alive of other replicas", PeerKeepAlive.PERIOD_MS);
     private final LogExtentWatch extent;
     private final RebuildRequests rebuilds;
     private final LossTracking losses;
@@ -354,6 +358,9 @@ final class AgentAssembly {
         BrokerAgent.daemons("mqagent-warm-up")
                 .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
                 .start();
+        keepAlive.start(
+                new PeerKeepAlive(client(), broker.getBrokerConfig(), ownAddress.get(), agent::replicas),
+                failure -> {});
         if (config.companion()) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
         }
@@ -361,6 +368,7 @@ final class AgentAssembly {
 
     /** Gives the role back first. The broker is then stopped, whether or not that succeeded. */
     void stop(Runnable stopBroker) {
+        keepAlive.end();
         companion.ifPresent(BrokerCompanion::brokerStops);
         try {
             OrderlyStop.giveRoleBack(agent, replica, permit, forwarding, virtualIp, routes);

@@ -33,6 +33,8 @@ public final class HeldWrites {
     private volatile boolean releasing;
     /** False once the last wait is over, so that sends then take no lock. */
     private volatile boolean mayHold;
+    /** Whether the last write had a permit, and no reason for its end was announced since. */
+    private volatile boolean expectsPermit;
 
     private record Held(long arrivedMs, long bytes, Runnable release) {}
 
@@ -57,16 +59,33 @@ public final class HeldWrites {
     /** To be called before the set is effective: a write in between would be rejected. */
     public synchronized void onSyncStateSet(boolean hasMinimum) {
         admission.onSyncStateSet(hasMinimum, nowMs.getAsLong());
+        if (!hasMinimum) {
+            expectsPermit = false;
+        }
         mayHold = true;
     }
 
     public synchronized void onDemotion() {
         admission.onDemotion();
+        expectsPermit = false;
     }
 
-    /** Whether writes pass without a wait. Takes no lock. */
+    /** Whether writes pass without a wait. Takes a lock only when that has changed. */
     boolean isOpen() {
-        return !releasing && writable.getAsBoolean();
+        boolean permitted = writable.getAsBoolean();
+        if (permitted != expectsPermit) {
+            followPermit();
+        }
+        return permitted && !releasing;
+    }
+
+    private synchronized void followPermit() {
+        boolean permitted = writable.getAsBoolean();
+        if (expectsPermit && !permitted) {
+            admission.onLeaseExpiry(nowMs.getAsLong());
+            mayHold = true;
+        }
+        expectsPermit = permitted;
     }
 
     /** Whether a write that cannot pass now is queued. */

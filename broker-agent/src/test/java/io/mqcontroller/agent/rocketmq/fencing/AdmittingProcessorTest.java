@@ -75,6 +75,30 @@ class AdmittingProcessorTest {
     }
 
     @Test
+    void sendsWaitForAnExpiredLeaseOnlyAtTheStartOfTheOutage() throws Exception {
+        leadWith(1L, 2L);
+        nowMs += 60_000;
+        send("before");
+        permit.revoke();
+        send("held");
+        assertEquals(List.of("before"), responses());
+        nowMs += WriteAdmission.HOLD_MS;
+        runTasks();
+        send("not held");
+        assertEquals(List.of("before", "held", "not held"), responses());
+    }
+
+    @Test
+    void aSwitchoverIsNoExpiredLease() throws Exception {
+        leadWith(1L, 2L);
+        send("before");
+        permit.pause();
+        held.onDemotion();
+        send("forwarded");
+        assertEquals(List.of("before", "forwarded"), responses());
+    }
+
+    @Test
     void theQueueIsBoundedInBytes() throws Exception {
         request(RequestCode.SEND_MESSAGE, "fits", HeldWrites.MAX_BYTES / 2);
         request(RequestCode.SEND_MESSAGE, "does not fit", HeldWrites.MAX_BYTES / 2);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import org.apache.rocketmq.store.timer.Slot;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerWheel;
 import org.jspecify.annotations.NullMarked;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class BulkFlushWheel extends TimerWheel {
     private static final int BLOCK_BYTES = 4_096;
+    /** A slot begins with its time and two positions. */
+    private static final int COUNT_OFFSET = 3 * Long.BYTES;
 
     private final ByteBuffer slots = (ByteBuffer) HiddenAccess.get(Hidden.WHEEL_SLOTS, this);
     private final MappedByteBuffer file = (MappedByteBuffer) HiddenAccess.get(Hidden.WHEEL_FILE, this);
@@ -38,6 +41,21 @@ public final class BulkFlushWheel extends TimerWheel {
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be opened; check the disk", e);
         }
+    }
+
+    /** Each broker logs this count every 10 s. RocketMQ's loop takes up to half a second without the optimizing compiler. */
+    @Override
+    public long getAllNum(long timeStartMs) {
+        long count = 0;
+        long firstTick = timeStartMs / precisionMs;
+        int at = getSlotIndex(timeStartMs) * Slot.SIZE;
+        for (int i = 0; i < slotsTotal * 2; i++) {
+            if (slots.getLong(at) == firstTick + i) {
+                count += slots.getInt(at + COUNT_OFFSET);
+            }
+            at = at + Slot.SIZE == slots.capacity() ? 0 : at + Slot.SIZE;
+        }
+        return count;
     }
 
     @Override

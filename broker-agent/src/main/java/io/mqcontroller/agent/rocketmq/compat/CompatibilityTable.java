@@ -291,7 +291,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
-                    overrides(ROCKETMQ + WHEEL, "flush"),
+                    overrides(ROCKETMQ + WHEEL, "flush getAllNum"),
                     overrides(ROCKETMQ + "remoting/Configuration", "persist"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueuePutService", "fetchAndPutTimerRequest"),

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,17 +18,18 @@ class BulkFlushWheelTest {
     private static final int SLOTS = 1_000;
 
     @Test
-    void writesTheSameFileAsRocketMq(@TempDir Path store) throws IOException {
+    void writesAndCountsAsRocketMq(@TempDir Path store) throws IOException {
         Path ours = store.resolve("ours");
         Path stock = store.resolve("stock");
         List<TimerWheel> wheels =
                 List.of(new BulkFlushWheel(ours.toString(), SLOTS, 1), new TimerWheel(stock.toString(), SLOTS, 1));
-        for (long slot : List.of(0L, 127L, 128L, 2L * SLOTS - 1)) {
+        for (long slot : List.of(0L, 127L, 128L, 2L * SLOTS - 1, 2L * SLOTS + 5)) {
             for (TimerWheel wheel : wheels) {
                 wheel.putSlot(slot, 1, 2, 3, 4);
                 wheel.flush();
             }
             assertArrayEquals(Files.readAllBytes(stock), Files.readAllBytes(ours));
+            assertEquals(wheels.get(1).getAllNum(100), wheels.get(0).getAllNum(100));
         }
     }
 }

@@ -22,6 +22,6 @@ spec:
       volumeMounts: {{- include "rocketmq.volumeMounts" . | nindent 8 }}
       env: {{- include "rocketmq.env" . | nindent 8 }}
       resources:
-        requests: {cpu: 20m, memory: 384Mi}
+        requests: {cpu: 250m, memory: 384Mi}
         limits: {memory: 384Mi}
 {{- end }}

@@ -166,7 +166,7 @@ class SecuredOnKubernetes extends ClusterScenarios {
         // The application outside cannot reach this group, so it gets no topics.
         assertContains("would add", release.mqctl("group add broker-b --dry-run"));
         assertContains("drained", release.mqctl("group retire broker-b --yes --wait --settle 1s"));
-        shell.run(UPGRADE + "--set groups.broker-b=null");
+        shell.run(UPGRADE.replace("--reuse", "--reset-then-reuse") + "--set groups.broker-b=null");
         await("its lease has expired").untilAsserted(() -> release.mqctl("group clean broker-b --all --yes"));
     }
 

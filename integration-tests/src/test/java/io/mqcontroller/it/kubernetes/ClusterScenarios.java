@@ -128,7 +128,8 @@ abstract class ClusterScenarios {
     final void aKilledBrokerRestartsInsideItsContainer() {
         Pod master = release.master();
         measure("kill-broker", () -> failOver(signal(master, "KILL")));
-        assertEquals(master, release.pod(master.name()));
+        // One slow probe of the cold broker makes its Pod unready for a second.
+        await("the same container is ready").untilAsserted(() -> assertEquals(master, release.pod(master.name())));
         assertContains(
                 "master is " + release.master().ip(),
                 shell.run("kubectl exec " + master.name()

@@ -288,7 +288,9 @@ final class AgentAssembly {
 
     RequestPipeline requestPipeline(RequestPipeline stock) {
         RequestPipeline guarded = admission.pipeline(stock);
-        return config.masterService().isPresent() ? guarded.pipe(new PinnedConnections(permit::mayAppend)) : guarded;
+        return config.masterService().isPresent()
+                ? guarded.pipe(new PinnedConnections(permit::mayAppend, forwarding::remainingMs))
+                : guarded;
     }
 
     List<PutMessageHook> putMessageHooks() {

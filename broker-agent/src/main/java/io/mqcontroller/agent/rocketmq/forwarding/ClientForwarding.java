@@ -71,6 +71,11 @@ public final class ClientForwarding {
                 .orElse(RoutingState.FENCED);
     }
 
+    /** How much longer this broker counts as a former master. */
+    public long remainingMs() {
+        return isFormerMaster() ? formerMasterUntilMs - nowMs.getAsLong() : 0;
+    }
+
     private boolean isFormerMaster() {
         return nowMs.getAsLong() < formerMasterUntilMs;
     }

@@ -6,13 +6,14 @@ import io.netty.util.AttributeKey;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /**
- * Closes the connections that are meant for the master when this broker is not master. A Service moves only new connections, and the
- * clients' routes do not change, so they would stay with a former master permanently.
+ * Closes the connections that are meant for the master once this broker neither serves nor forwards them. A Service moves only new
+ * connections, and a later master registers the same address, so clients could stay with a former master permanently.
  *
  * <p>A connection does not show whether it came through the Service. It counts as meant for the master if it was used while this
  * broker was master, or carries a request that clients address to the master.
@@ -34,9 +35,11 @@ public final class PinnedConnections implements RequestPipeline {
             RequestCode.POP_MESSAGE);
 
     private final BooleanSupplier isMaster;
+    private final LongSupplier forwardsForMs;
 
-    /** @param isMaster must not block */
-    public PinnedConnections(BooleanSupplier isMaster) {
+    /** Neither supplier may block. */
+    public PinnedConnections(BooleanSupplier isMaster, LongSupplier forwardsForMs) {
+        this.forwardsForMs = forwardsForMs;
         this.isMaster = isMaster;
     }
 
@@ -55,7 +58,8 @@ public final class PinnedConnections implements RequestPipeline {
             return;
         }
         boolean master = isMaster.getAsBoolean();
-        if (master || wasMaster) {
+        // A close loses the polls in flight. Most clients leave before the forwarding ends, when their route changes.
+        if (master || wasMaster || forwardsForMs.getAsLong() > 2 * CHECK_PERIOD_MS) {
             later(channel, CHECK_PERIOD_MS, () -> check(channel, master));
         } else {
             channel.config().setAutoRead(false);

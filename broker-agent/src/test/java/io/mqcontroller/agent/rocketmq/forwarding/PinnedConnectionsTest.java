@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class PinnedConnectionsTest {
     private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
     private boolean master;
-    private final PinnedConnections connections = new PinnedConnections(() -> master);
+    private long forwardsForMs;
+    private final PinnedConnections connections = new PinnedConnections(() -> master, () -> forwardsForMs);
 
     @Test
     void aFormerMasterStopsReadingAndThenClosesEveryConnection() {
@@ -30,6 +31,17 @@ class PinnedConnectionsTest {
         assertFalse(channel.config().isAutoRead());
         assertTrue(channel.isOpen());
         passChecks(1);
+        assertFalse(channel.isOpen());
+    }
+
+    @Test
+    void aConnectionStaysUntilJustBeforeTheForwardingEnds() {
+        forwardsForMs = 35_000;
+        receive(RequestCode.POP_MESSAGE);
+        passChecks(10);
+        assertTrue(channel.isOpen());
+        forwardsForMs = 2 * PinnedConnections.CHECK_PERIOD_MS;
+        passChecks(2);
         assertFalse(channel.isOpen());
     }
 

@@ -13,7 +13,6 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
-import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
@@ -91,8 +90,7 @@ final class PrivateKeys {
     /** Puts a key of an older form into PKCS#8, whose description of the algorithm the certificate has as well. */
     private static byte[] wrapped(byte[] key, PublicKey fits) throws IOException {
         return new PrivateKeyInfo(
-                        SubjectPublicKeyInfo.getInstance(fits.getEncoded()).getAlgorithm(),
-                        ASN1Primitive.fromByteArray(key))
+                        SubjectPublicKeyInfo.getInstance(fits.getEncoded()).getAlgorithm(), key)
                 .getEncoded();
     }
 }

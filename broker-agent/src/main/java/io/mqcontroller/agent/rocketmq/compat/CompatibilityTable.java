@@ -31,6 +31,7 @@ import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.logfile.DefaultMappedFile;
+import org.apache.rocketmq.store.timer.Slot;
 import org.apache.rocketmq.store.timer.TimerLog;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 
@@ -409,6 +410,7 @@ public final class CompatibilityTable {
             constant(HA_CONNECTION, "EPOCH_ENTRY_SIZE", AutoSwitchHAConnection.EPOCH_ENTRY_SIZE),
             constant("store/logfile/DefaultMappedFile", "OS_PAGE_SIZE", DefaultMappedFile.OS_PAGE_SIZE),
             constant("store/timer/TimerLog", "UNIT_SIZE", TimerLog.UNIT_SIZE),
+            constant("store/timer/Slot", "SIZE", (int) Slot.SIZE),
             constant(TIMER, "MAGIC_DEFAULT", TimerMessageStore.MAGIC_DEFAULT),
             mentions(STORE_CONFIG, "the file", "commitlog", "epochFileCheckpoint", "brokerIdentity"),
             mentions(

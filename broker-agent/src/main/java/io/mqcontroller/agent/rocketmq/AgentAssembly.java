@@ -360,9 +360,7 @@ final class AgentAssembly {
         BrokerAgent.daemons("mqagent-warm-up")
                 .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
                 .start();
-        keepAlive.start(
-                new PeerKeepAlive(client(), broker.getBrokerConfig(), ownAddress.get(), agent::replicas),
-                failure -> {});
+        keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
         if (config.companion()) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
         }

@@ -162,6 +162,11 @@ public final class BrokerAgent {
         return peers.asked(question);
     }
 
+    /** A request that another agent responds to without promising anything. Any thread. */
+    public byte[] peerPing() {
+        return peers.ping();
+    }
+
     /** The addresses of the controllers now: the configured ones, then others that their leader has told. May wait for the name service. */
     public List<String> controllers() {
         return Stream.concat(controllers.now().stream(), members.stream())

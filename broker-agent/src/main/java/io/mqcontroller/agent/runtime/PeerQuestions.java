@@ -50,6 +50,11 @@ final class PeerQuestions {
                 .whenComplete((answer, failure) -> mailbox.accept(answered(question.question(), answer)));
     }
 
+    /** It names no replica, so none confirms it. */
+    byte[] ping() {
+        return PeerConfirmRequest.newBuilder().setGroup(group).build().toByteArray();
+    }
+
     private static AgentEvent answered(long question, byte[] answer) {
         try {
             if (answer != null) {

@@ -2,11 +2,7 @@ package io.mqcontroller.agent.rocketmq.peers;
 
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.proto.controller.GroupName;
-import io.mqcontroller.proto.controller.PeerConfirmRequest;
-import java.util.List;
-import java.util.function.Supplier;
-import org.apache.rocketmq.common.BrokerConfig;
+import io.mqcontroller.agent.runtime.BrokerAgent;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
@@ -16,16 +12,14 @@ import org.jspecify.annotations.NullMarked;
  * for the slaves of a new master. Neither has time for TLS handshakes and class loading.
  */
 @NullMarked
-public record PeerKeepAlive(
-        RemotingClient client, BrokerConfig names, String ownAddress, Supplier<List<ReplicaView>> replicas)
-        implements FollowerLoop.Round {
+public record PeerKeepAlive(RemotingClient client, String ownAddress, BrokerAgent agent) implements FollowerLoop.Round {
     public static final long PERIOD_MS = 3_000;
     /** Generous, because a timeout closes the connection for its other users too. */
     private static final long TIMEOUT_MS = 10_000;
 
     @Override
     public long run() throws InterruptedException {
-        for (ReplicaView replica : replicas.get()) {
+        for (ReplicaView replica : agent.replicas()) {
             if (replica.alive() && replica.agent() && !replica.address().equals(ownAddress)) {
                 ping(replica.address());
             }
@@ -33,15 +27,9 @@ public record PeerKeepAlive(
         return PERIOD_MS;
     }
 
-    /** The request names no replica, so the peer promises nothing. */
     private void ping(String address) throws InterruptedException {
         RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.LEASE_QUESTION.code(), null);
-        request.setBody(PeerConfirmRequest.newBuilder()
-                .setGroup(GroupName.newBuilder()
-                        .setCluster(names.getBrokerClusterName())
-                        .setBrokerName(names.getBrokerName()))
-                .build()
-                .toByteArray());
+        request.setBody(agent.peerPing());
         try {
             new Peer(client, address, TIMEOUT_MS).call(request);
         } catch (Peer.UnreachableException e) {

@@ -37,13 +37,11 @@ final class MasterLookup {
 
     /** This broker itself after its promotion, or after a switchover that was called off. May block briefly. */
     Optional<String> current() {
-        if (hasPermit.getAsBoolean()) {
-            return Optional.of(broker.ownAddress());
-        }
-        // The agent of a stopping broker learns of no further election.
-        Optional<FollowedMaster> followed = stopping.getAsBoolean() ? Optional.empty() : broker.followedMaster();
-        if (followed.isPresent()) {
-            return followed.map(FollowedMaster::address);
+        Optional<String> known = knownToAgent();
+        if (known.isPresent()) {
+            // Its result would be outdated by the next role change.
+            pending = null;
+            return known;
         }
         if (pending == null && (doubted || found.isEmpty()) && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
             pending = CompletableFuture.supplyAsync(broker::lookUpMaster, thread);
@@ -54,6 +52,16 @@ final class MasterLookup {
             await(pending);
         }
         return found;
+    }
+
+    private Optional<String> knownToAgent() {
+        if (hasPermit.getAsBoolean()) {
+            return Optional.of(broker.ownAddress());
+        }
+        // The agent of a stopping broker learns of no further election.
+        return stopping.getAsBoolean()
+                ? Optional.empty()
+                : broker.followedMaster().map(FollowedMaster::address);
     }
 
     /** A name server may hang, while the agent is about to learn the master from the controllers. */

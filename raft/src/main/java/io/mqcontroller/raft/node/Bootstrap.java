@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member whose damaged store was replaced remembers the new store, but has forgotten earlier ones. So at least half of the
  * others must have welcomed it without having forgotten: so many still share a member with each majority.
+ *
+ * <p>Members that have lost their own disks welcome any store. So one rejection outweighs all later welcomes.
  */
 final class Bootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
@@ -36,6 +38,7 @@ final class Bootstrap {
     private final SortedSet<NodeId> others;
     private final Set<NodeId> welcomes = new ConcurrentSkipListSet<>();
     private final Set<NodeId> remembering = new TreeSet<>();
+    private boolean rejected;
     private volatile boolean done;
 
     /** @param others the first members of the cluster, but this one */
@@ -67,13 +70,18 @@ final class Bootstrap {
      * @param remembers whether it would know if it had met this member with another store
      */
     synchronized void onWelcome(NodeId peer, boolean remembers) {
-        if (others.contains(peer)) {
+        if (!rejected && others.contains(peer)) {
             welcomes.add(peer);
             if (remembers) {
                 remembering.add(peer);
             }
             done |= 2 * welcomes.size() > others.size() && 2 * remembering.size() >= others.size();
         }
+    }
+
+    /** A peer knows that this member is not new. Any thread. */
+    synchronized void onRejected() {
+        rejected = true;
     }
 
     /** Any thread. */

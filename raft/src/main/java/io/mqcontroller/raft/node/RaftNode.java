@@ -330,6 +330,7 @@ public final class RaftNode implements AutoCloseable {
 
         @Override
         public void onRefused(NodeId peer, Refusal refusal) {
+            bootstrap.onRejected();
             membership.onRefused(peer, refusal);
         }
 

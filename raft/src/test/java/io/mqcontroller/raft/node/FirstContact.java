@@ -17,6 +17,10 @@ public final class FirstContact {
         bootstrap.onWelcome(peer, remembers);
     }
 
+    public void onRejected() {
+        bootstrap.onRejected();
+    }
+
     /** Whether the member may take part. */
     public boolean isMade() {
         return bootstrap.isDone();

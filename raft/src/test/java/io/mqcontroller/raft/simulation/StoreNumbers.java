@@ -111,6 +111,7 @@ final class StoreNumbers {
     void onRefused() {
         if (!refused) {
             refused = true;
+            contact.onRejected();
             simulation.count(Counter.EMPTY_STORES_REFUSED);
             simulation.note(node.id().value(), "is told that it has lost its store");
         }

@@ -93,9 +93,13 @@ securityContext: {{- toYaml .root.Values.podSecurityContext | nindent 2 }}
 {{- $required := eq .values.antiAffinity "required" | ternary (list $node) (list) }}
 {{- $preferred := $required | empty | ternary (list (dict "weight" 100 "podAffinityTerm" $node)) (list) }}
 {{- if .group }}
-{{- /* A failover takes longer if the controllers' leader is lost with the master. */}}
-{{- $controllers := dict "matchLabels" (include "mqcontroller.selectorLabels" .root.Subcharts.mqcontroller | fromYaml) }}
-{{- $preferred = append $preferred (dict "weight" 30 "podAffinityTerm" (set (deepCopy $node) "labelSelector" $controllers)) }}
+{{- /* Clients pause for longer if the controllers' leader or their name server is lost with the master. */}}
+{{- $controllers := include "mqcontroller.selectorLabels" .root.Subcharts.mqcontroller }}
+{{- $nameServers := include "rocketmq.selectorLabels" (dict "root" .root "component" "namesrv") }}
+{{- range list $controllers $nameServers }}
+{{- $other := set (deepCopy $node) "labelSelector" (dict "matchLabels" (fromYaml .)) }}
+{{- $preferred = append $preferred (dict "weight" 30 "podAffinityTerm" $other) }}
+{{- end }}
 {{- end }}
 {{- if ne .values.antiAffinity "none" }}
 affinity:

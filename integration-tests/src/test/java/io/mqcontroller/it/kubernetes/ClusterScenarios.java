@@ -156,14 +156,19 @@ abstract class ClusterScenarios {
     final void aMasterOnAPartitionedNodeIsReplacedAndNeverTakesTheServiceBack(boolean withLeader) {
         Pod master = release.master();
         release.leadFrom(withLeader ? master.node() : release.slave().node());
+        partition("partition-node" + (withLeader ? "-with-leader" : ""), master, this::awaitFlow);
+    }
+
+    /** Keeps the master's node partitioned until it is replaced and the clients have recovered. */
+    final void partition(String name, Pod master, Runnable awaitRecovery) {
         int epoch = release.masterEpoch();
-        measure("partition-node" + (withLeader ? "-with-leader" : ""), () -> {
+        measure(name, () -> {
             try {
                 // The node keeps its carrier, so it learns nothing from its own interface.
                 shell.run("ip link set " + master.node() + " nomaster");
                 assertAbandonsItsRegistration(master);
                 awaitMasterAfter(epoch);
-                awaitFlow();
+                awaitRecovery.run();
             } finally {
                 shell.run("ip link set " + master.node() + " master hub");
             }

@@ -5,6 +5,7 @@ import static io.mqcontroller.it.kubernetes.HelmRelease.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.util.List;
@@ -21,16 +22,26 @@ class DefaultsOnKubernetes extends ClusterScenarios {
     @BeforeAll
     void install() {
         release.install("");
-        String nameServer = release.host("namesrv") + ":9876";
-        ClientHost pod = ClientHost.inPod(shell);
-        startApplications(nameServer, pod);
+        startApplications(release.host("namesrv") + ":9876", ClientHost.inPod(shell));
+    }
+
+    /** Such a client never leaves a lost name server, with or without Kubernetes. So it gets one on another node. */
+    @Test
+    @Order(9)
+    void aClientThatKeepsTimedOutConnectionsRecoversAtItsRouteRefresh() {
+        Pod master = release.master();
+        Pod first = release.pod("mq-namesrv-0");
+        Pod nameServer = first.node().equals(master.node()) ? release.pod("mq-namesrv-1") : first;
         createTopic("old");
-        ClientHost old = pod.with(
-                "-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false -Dcom.rocketmq.sendMessageWithVIPChannel=true");
-        observe(new ObservedClient(
-                "Java with the defaults of 4.4",
-                old.client("produce-ordinarily " + nameServer + " old old 5 30000"),
-                List.of()));
+        ManagedProcess producer = ClientHost.inPod(shell)
+                .with("-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false")
+                .with("-Dcom.rocketmq.sendMessageWithVIPChannel=true")
+                .client("produce-ordinarily " + nameServer.ip() + ":9876 old old 5 30000");
+        try (ObservedClient client = new ObservedClient("Java with the defaults of 4.4", producer, List.of())) {
+            client.awaitFlow();
+            partition("partition-node-old-client", master, client::awaitFlow);
+            Report.line("kubernetes defaults: " + client.pausesSince(0));
+        }
     }
 
     @Test

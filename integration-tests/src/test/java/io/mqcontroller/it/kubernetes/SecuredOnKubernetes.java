@@ -80,7 +80,6 @@ class SecuredOnKubernetes extends ClusterScenarios {
     @Test
     @Order(11)
     void theProxyServesOnlyClientsWithCredentials() {
-
         try (ManagedProcess client = pod.with(TLS).grpcClient(release.host("proxy") + ":8081 grpc 200")) {
             assertNotEquals(0, client.awaitExit(120), () -> client.tail(20));
         }

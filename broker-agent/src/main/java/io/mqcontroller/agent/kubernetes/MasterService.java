@@ -85,6 +85,11 @@ public final class MasterService implements MovingAddress {
     }
 
     @Override
+    public Optional<String> formerAddress() {
+        return address.filter(known -> known.ports() > 2).map(known -> known.inEpoch(lastEpoch - 1));
+    }
+
+    @Override
     public boolean isHeld() {
         return claim.get().state() != State.FAILED && address.isPresent();
     }

@@ -275,8 +275,8 @@ final class AgentAssembly {
         return roles;
     }
 
-    String registeredAddress() {
-        return virtualIp.registeredAddress();
+    VirtualIp virtualIp() {
+        return virtualIp;
     }
 
     /** Empty before the agent's first step. */

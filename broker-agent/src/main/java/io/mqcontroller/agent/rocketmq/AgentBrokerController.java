@@ -30,7 +30,7 @@ final class AgentBrokerController extends BrokerController {
     private final BrokerAdmission admission;
     private final Optional<Path> setAsideAtStart;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final RouteRegistration registration = new RouteRegistration(this, () -> shutdown);
+    private final RouteRegistration registration = new RouteRegistration(this, () -> shutdown, this::replacedBy);
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
@@ -80,7 +80,11 @@ final class AgentBrokerController extends BrokerController {
     /** The address under which the broker registers. RocketMQ's constructor already asks for it. */
     @Override
     public String getBrokerAddr() {
-        return parts == null ? super.getBrokerAddr() : parts.registeredAddress();
+        return parts == null ? super.getBrokerAddr() : parts.virtualIp().registeredAddress();
+    }
+
+    private List<String> replacedBy(String registered) {
+        return parts == null ? List.of() : parts.virtualIp().replacedBy(registered);
     }
 
     @Override

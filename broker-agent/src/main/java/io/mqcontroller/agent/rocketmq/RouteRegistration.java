@@ -1,5 +1,11 @@
 package io.mqcontroller.agent.rocketmq;
 
+import java.util.Objects;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,11 +29,15 @@ import org.jspecify.annotations.NullMarked;
 final class RouteRegistration {
     private final BrokerController broker;
     private final BooleanSupplier stopped;
+    private final Function<String, List<String>> replacedBy;
     private final NameServerCalls calls;
+    /** By name server: the registered address, once those that it replaces are unregistered. */
+    private final Map<String, String> completed = new ConcurrentHashMap<>();
 
-    RouteRegistration(BrokerController broker, BooleanSupplier stopped) {
+    RouteRegistration(BrokerController broker, BooleanSupplier stopped, Function<String, List<String>> replacedBy) {
         this.broker = broker;
         this.stopped = stopped;
+        this.replacedBy = replacedBy;
         calls = new NameServerCalls(broker);
     }
 
@@ -73,11 +83,38 @@ final class RouteRegistration {
 
     private Optional<RegisterBrokerResult> send(
             String address, boolean oneway, RegisterBrokerRequestHeader header, byte[] body) {
+        boolean unchanged = header.getBrokerAddr().equals(completed.remove(address));
         try {
-            return ServiceInternals.register(broker, address, oneway, header, body);
-        } catch (IllegalStateException e) {
+            Optional<RegisterBrokerResult> result = ServiceInternals.register(broker, address, oneway, header, body);
+            if (unchanged || result.isPresent() && unregisterReplaced(address, header)) {
+                completed.put(address, header.getBrokerAddr());
+            }
+            return result;
+        } catch (IllegalStateException | RemotingException | MQBrokerException e) {
             new BrokerLog().warn("the registration with the name server " + address + " failed", e);
-            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        return Optional.empty();
+    }
+
+    /**
+     * Clients would take the slave that this master was for another broker. And when a former master's entry expires, the name server
+     * closes its connection, which can drop that broker's current entry from the routes.
+     *
+     * @return false if the role has changed meanwhile
+     */
+    private boolean unregisterReplaced(String nameServer, RegisterBrokerRequestHeader header)
+            throws RemotingException, MQBrokerException, InterruptedException {
+        for (String replaced : replacedBy.apply(header.getBrokerAddr())) {
+            if (!isCurrent(header)) {
+                return false;
+            }
+            // Name servers before 5.0 remove by id, so it must not be the master's.
+            long slaveId = Objects.requireNonNullElse(broker.getReplicasManager().getBrokerControllerId(), -1L);
+            broker.getBrokerOuterAPI()
+                    .unregisterBroker(nameServer, header.getClusterName(), replaced, header.getBrokerName(), slaveId);
+        }
+        return true;
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import java.util.stream.Stream;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.kubernetes.MasterService;
 import io.mqcontroller.agent.rocketmq.compat.AbortiveClose;
@@ -87,18 +88,15 @@ final class VirtualIp implements AutoCloseable {
             return;
         }
         address.take(leading.epoch());
-        broker.getScheduledExecutorService().execute(() -> unregisterAsSlave(leading.brokerId()));
     }
 
-    /** Clients would take the slave that this broker was for another one. */
-    private void unregisterAsSlave(long brokerId) {
-        BrokerConfig config = broker.getBrokerConfig();
-        broker.getBrokerOuterAPI()
-                .unregisterBrokerAll(config.getBrokerClusterName(), ownAddress.get(), config.getBrokerName(), brokerId);
-        // Name servers remove by address, so this may have hit a newer registration under the broker's own.
-        if (!address.isHeld()) {
-            registerAgain();
-        }
+    /** The addresses that a registration under this one replaces, but that a name server would keep. */
+    List<String> replacedBy(String registered) {
+        return address == null || registered.equals(ownAddress.get())
+                ? List.of()
+                : Stream.concat(Stream.of(ownAddress.get()), address.formerAddress().stream())
+                        .filter(replaced -> !replaced.equals(registered))
+                        .toList();
     }
 
     private void registerAgain() {

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
+import java.util.Optional;
 import java.util.List;
 
 /** Moves an address that all replicas of a group share to the master, so that clients need not refresh their routes. */
@@ -8,6 +9,11 @@ public interface MovingAddress extends AutoCloseable {
 
     /** The host and port for clients of a broker that listens on this port. */
     String address(int listenPort);
+
+    /** The address of the previous epoch's master, unless this master or its successor uses it too. */
+    default Optional<String> formerAddress() {
+        return Optional.empty();
+    }
 
     /** Whether this broker is to register under the address. Any thread. */
     boolean isHeld();

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.kubernetes;
 
+import java.util.Optional;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -41,6 +42,7 @@ class MasterServiceTest implements AgentListener {
     private volatile String slice = EMPTY;
     private volatile String token = "first";
     private volatile String clusterIp = "10.96.0.5";
+    private volatile String thirdPort = "vip-0";
     private volatile int failure;
     private volatile Runnable beforeUpdate = () -> {};
     private HttpServer server;
@@ -57,7 +59,7 @@ class MasterServiceTest implements AgentListener {
         server.createContext(
                 "/apis/discovery.k8s.io/v1/namespaces/ns/endpointslices/a", exchange -> serve(exchange, slice));
         server.createContext(
-                "/api/v1/namespaces/ns/services/a", exchange -> serve(exchange, SERVICE.replace("%s", clusterIp)));
+                "/api/v1/namespaces/ns/services/a", exchange -> serve(exchange, SERVICE.replace("%s", clusterIp).replace("vip-0", thirdPort)));
         server.start();
         KubernetesApi api = new KubernetesApi(
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort()), account);
@@ -90,6 +92,15 @@ class MasterServiceTest implements AgentListener {
         awaitLogged("newer epoch 8");
         assertEquals(NEWER, stored());
         assertFalse(service.isHeld());
+    }
+
+    @Test
+    void theFormerAddressIsNeverTheSuccessors() {
+        lead(7);
+        assertEquals(Optional.empty(), service.formerAddress());
+        thirdPort = "alternate-2";
+        await().until(() -> service.formerAddress().equals(Optional.of("10.96.0.5:10913")));
+        assertEquals("10.96.0.5:10911", service.address(0));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.kubernetes;
 
+import java.time.Instant;
 import static io.mqcontroller.it.kubernetes.HelmRelease.UPGRADE;
 import static io.mqcontroller.it.kubernetes.HelmRelease.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -48,6 +49,8 @@ class DefaultsOnKubernetes extends ClusterScenarios {
     @Order(10)
     void clientsLeaveAFormerMasterThatKeepsRunning() {
         Pod former = release.master();
+        String formerAddress = release.masterServiceIp() + ":" + (10911 + (release.masterEpoch() - 1) % 4);
+        Instant began = Instant.now();
         planned("switchover", () -> {
             release.mqctl("group switchover broker-a");
             String connections = "nsenter --net=/run/netns/node4 conntrack -L -p tcp --state ESTABLISHED --orig-dst "
@@ -58,6 +61,10 @@ class DefaultsOnKubernetes extends ClusterScenarios {
                     "ESTABLISHED", shell.run(connections + release.master().ip()));
         });
         assertEquals("slave", release.probe(former, "/role"));
+        String unregistered = shell.run(
+                "kubectl logs mq-namesrv-0 --since-time " + began + " | grep 'remove from brokerLiveTable OK'");
+        assertContains(formerAddress, unregistered);
+        assertContains(release.master().ip() + ":", unregistered);
     }
 
     @Test

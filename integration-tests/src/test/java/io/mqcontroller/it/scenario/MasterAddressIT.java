@@ -1,5 +1,9 @@
 package io.mqcontroller.it.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.operator.AdminTool;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mqcontroller.it.broker.Broker;
@@ -74,5 +78,8 @@ class MasterAddressIT extends NetworkScenario {
     @Test
     void aPlannedSwitchOverFailsNoSend() throws IOException {
         SwitchOver.run(cluster, "masterAddress", NEVER_MS);
+        String listed = new AdminTool(Checkout.NEWEST_RELEASE, cluster.folder(), cluster.nameServer().address()).run("clusterList");
+        assertTrue(listed.contains("192.0.2.200"), listed);
+        assertFalse(listed.contains(cluster.master().address()), listed);
     }
 }

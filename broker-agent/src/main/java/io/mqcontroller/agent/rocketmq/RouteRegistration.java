@@ -1,19 +1,19 @@
 package io.mqcontroller.agent.rocketmq;
 
-import java.util.Objects;
-import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.client.exception.MQBrokerException;
-import java.util.function.Function;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.body.RegisterBrokerBody;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigSerializeWrapper;
@@ -111,7 +111,8 @@ final class RouteRegistration {
                 return false;
             }
             // Name servers before 5.0 remove by id, so it must not be the master's.
-            long slaveId = Objects.requireNonNullElse(broker.getReplicasManager().getBrokerControllerId(), -1L);
+            long slaveId =
+                    Objects.requireNonNullElse(broker.getReplicasManager().getBrokerControllerId(), -1L);
             broker.getBrokerOuterAPI()
                     .unregisterBroker(nameServer, header.getClusterName(), replaced, header.getBrokerName(), slaveId);
         }

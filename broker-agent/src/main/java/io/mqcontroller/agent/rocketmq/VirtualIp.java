@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq;
 
-import java.util.stream.Stream;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.kubernetes.MasterService;
 import io.mqcontroller.agent.rocketmq.compat.AbortiveClose;
@@ -13,8 +12,8 @@ import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.MixAll;
 
 /**

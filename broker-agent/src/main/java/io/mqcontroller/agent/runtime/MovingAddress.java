@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /** Moves an address that all replicas of a group share to the master, so that clients need not refresh their routes. */
 public interface MovingAddress extends AutoCloseable {

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.kubernetes;
 
-import java.util.Optional;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +59,8 @@ class MasterServiceTest implements AgentListener {
         server.createContext(
                 "/apis/discovery.k8s.io/v1/namespaces/ns/endpointslices/a", exchange -> serve(exchange, slice));
         server.createContext(
-                "/api/v1/namespaces/ns/services/a", exchange -> serve(exchange, SERVICE.replace("%s", clusterIp).replace("vip-0", thirdPort)));
+                "/api/v1/namespaces/ns/services/a",
+                exchange -> serve(exchange, SERVICE.replace("%s", clusterIp).replace("vip-0", thirdPort)));
         server.start();
         KubernetesApi api = new KubernetesApi(
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort()), account);

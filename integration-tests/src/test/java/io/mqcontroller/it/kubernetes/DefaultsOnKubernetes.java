@@ -1,6 +1,5 @@
 package io.mqcontroller.it.kubernetes;
 
-import java.time.Instant;
 import static io.mqcontroller.it.kubernetes.HelmRelease.UPGRADE;
 import static io.mqcontroller.it.kubernetes.HelmRelease.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
 import io.mqcontroller.it.process.ManagedProcess;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;

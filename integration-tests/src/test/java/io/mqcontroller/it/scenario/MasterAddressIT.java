@@ -1,10 +1,8 @@
 package io.mqcontroller.it.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.mqcontroller.it.process.Checkout;
-import io.mqcontroller.it.operator.AdminTool;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
@@ -13,6 +11,8 @@ import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -78,7 +78,11 @@ class MasterAddressIT extends NetworkScenario {
     @Test
     void aPlannedSwitchOverFailsNoSend() throws IOException {
         SwitchOver.run(cluster, "masterAddress", NEVER_MS);
-        String listed = new AdminTool(Checkout.NEWEST_RELEASE, cluster.folder(), cluster.nameServer().address()).run("clusterList");
+        String listed = new AdminTool(
+                        Checkout.NEWEST_RELEASE,
+                        cluster.folder(),
+                        cluster.nameServer().address())
+                .run("clusterList");
         assertTrue(listed.contains("192.0.2.200"), listed);
         assertFalse(listed.contains(cluster.master().address()), listed);
     }

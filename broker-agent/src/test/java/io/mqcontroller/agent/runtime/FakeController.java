@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
+import org.awaitility.Awaitility;
+import java.time.Duration;
 import io.mqcontroller.proto.controller.AckRule;
 import io.mqcontroller.proto.controller.ApplyBrokerIdReply;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -33,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class FakeController implements AutoCloseable {
     private final ServerSocket server;
+    private final Thread acceptor;
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private final List<HeartbeatRequest> heartbeats = new CopyOnWriteArrayList<>();
     private volatile boolean leads = true;
@@ -53,7 +56,7 @@ public final class FakeController implements AutoCloseable {
     FakeController(String address, int port) throws IOException {
         server = new ServerSocket(port, 50, InetAddress.getByName(address));
         leaderAddress = address();
-        daemon(this::accept);
+        acceptor = daemon(this::accept);
     }
 
     public String address() {
@@ -117,6 +120,8 @@ public final class FakeController implements AutoCloseable {
     /** Ends the controller: it can't be reached any more. */
     void end() throws IOException {
         server.close();
+        // The port accepts connections until the thread that waits on it has woken up.
+        Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(() -> !acceptor.isAlive());
         dropConnections();
     }
 
@@ -234,9 +239,10 @@ public final class FakeController implements AutoCloseable {
         return view.build();
     }
 
-    private static void daemon(Runnable task) {
+    private static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "fake-controller");
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 }

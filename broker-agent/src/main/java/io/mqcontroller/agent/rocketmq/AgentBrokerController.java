@@ -12,6 +12,7 @@ import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -30,7 +31,11 @@ final class AgentBrokerController extends BrokerController {
     private final BrokerAdmission admission;
     private final Optional<Path> setAsideAtStart;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final RouteRegistration registration = new RouteRegistration(this, () -> shutdown, this::replacedBy);
+    private final RouteRegistration registration = new RouteRegistration(
+            this,
+            () -> shutdown,
+            this::replacedBy,
+            () -> Objects.requireNonNullElse(getReplicasManager().getBrokerControllerId(), -1L));
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 

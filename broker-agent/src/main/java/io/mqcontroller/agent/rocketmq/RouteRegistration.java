@@ -4,11 +4,11 @@ import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.BrokerConfig;
@@ -30,14 +30,20 @@ final class RouteRegistration {
     private final BrokerController broker;
     private final BooleanSupplier stopped;
     private final Function<String, List<String>> replacedBy;
+    private final LongSupplier slaveId;
     private final NameServerCalls calls;
     /** By name server: the registered address, once those that it replaces are unregistered. */
     private final Map<String, String> completed = new ConcurrentHashMap<>();
 
-    RouteRegistration(BrokerController broker, BooleanSupplier stopped, Function<String, List<String>> replacedBy) {
+    RouteRegistration(
+            BrokerController broker,
+            BooleanSupplier stopped,
+            Function<String, List<String>> replacedBy,
+            LongSupplier slaveId) {
         this.broker = broker;
         this.stopped = stopped;
         this.replacedBy = replacedBy;
+        this.slaveId = slaveId;
         calls = new NameServerCalls(broker);
     }
 
@@ -90,7 +96,7 @@ final class RouteRegistration {
                 completed.put(address, header.getBrokerAddr());
             }
             return result;
-        } catch (IllegalStateException | RemotingException | MQBrokerException e) {
+        } catch (IllegalStateException e) {
             new BrokerLog().warn("the registration with the name server " + address + " failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -102,19 +108,27 @@ final class RouteRegistration {
      * Clients would take the slave that this master was for another broker. And when a former master's entry expires, the name server
      * closes its connection, which can drop that broker's current entry from the routes.
      *
-     * @return false if the role has changed meanwhile
+     * @return false if the next registration has to try again
      */
     private boolean unregisterReplaced(String nameServer, RegisterBrokerRequestHeader header)
-            throws RemotingException, MQBrokerException, InterruptedException {
+            throws InterruptedException {
         for (String replaced : replacedBy.apply(header.getBrokerAddr())) {
             if (!isCurrent(header)) {
                 return false;
             }
-            // Name servers before 5.0 remove by id, so it must not be the master's.
-            long slaveId =
-                    Objects.requireNonNullElse(broker.getReplicasManager().getBrokerControllerId(), -1L);
-            broker.getBrokerOuterAPI()
-                    .unregisterBroker(nameServer, header.getClusterName(), replaced, header.getBrokerName(), slaveId);
+            try {
+                // Name servers before 5.0 remove by id, so it must not be the master's.
+                broker.getBrokerOuterAPI()
+                        .unregisterBroker(
+                                nameServer,
+                                header.getClusterName(),
+                                replaced,
+                                header.getBrokerName(),
+                                slaveId.getAsLong());
+            } catch (RemotingException | MQBrokerException e) {
+                new BrokerLog().warn("cannot unregister " + replaced + " from the name server " + nameServer, e);
+                return false;
+            }
         }
         return true;
     }

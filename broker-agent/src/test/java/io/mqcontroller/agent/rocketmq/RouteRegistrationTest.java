@@ -1,0 +1,114 @@
+package io.mqcontroller.agent.rocketmq;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.netty.channel.ChannelHandlerContext;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.out.BrokerOuterAPI;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.body.TopicConfigSerializeWrapper;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how a master unregisters the addresses that it replaces, against a name server whose responses the test chooses. */
+@NullMarked
+@Tag("stores")
+class RouteRegistrationTest {
+    private static final long SLAVE_ID = 2;
+    private static final String FORMER_MASTER = "127.0.0.1:10914";
+    private static final String FORMER_SLAVE = "127.0.0.2:10911";
+
+    private final List<String> unregistered = new CopyOnWriteArrayList<>();
+    private volatile IntSupplier onUnregistration = () -> ResponseCode.SUCCESS;
+    private NettyRemotingServer nameServer;
+    private BrokerController broker;
+    private RouteRegistration registration;
+
+    @BeforeEach
+    void start(@TempDir Path store) {
+        NettyServerConfig config = new NettyServerConfig();
+        config.setBindAddress("127.0.0.1");
+        config.setListenPort(0);
+        nameServer = new NettyRemotingServer(config);
+        nameServer.registerDefaultProcessor(new NameServer(), nameServer.getCallbackExecutor());
+        nameServer.start();
+
+        broker = UnstartedBroker.in(store);
+        BrokerOuterAPI client = broker.getBrokerOuterAPI();
+        client.updateNameServerAddressList("127.0.0.1:" + nameServer.localListenPort());
+        client.start();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        !client.getRemotingClient().getAvailableNameSrvList().isEmpty());
+        registration = new RouteRegistration(
+                broker, () -> false, address -> List.of(FORMER_MASTER, FORMER_SLAVE), () -> SLAVE_ID);
+    }
+
+    @AfterEach
+    void stop() {
+        UnstartedBroker.stop(broker);
+        nameServer.shutdown();
+    }
+
+    @Test
+    void retriesAFailedUnregistrationUntilItHasSucceeded() {
+        onUnregistration = () -> ResponseCode.SYSTEM_ERROR;
+        assertRegisters();
+
+        onUnregistration = () -> ResponseCode.SUCCESS;
+        assertRegisters();
+        assertRegisters();
+
+        assertEquals(List.of(FORMER_MASTER, FORMER_MASTER, FORMER_SLAVE), unregistered);
+    }
+
+    @Test
+    void stopsUnregisteringWhenDemoted() {
+        onUnregistration = () -> {
+            broker.getBrokerConfig().setBrokerId(SLAVE_ID);
+            return ResponseCode.SUCCESS;
+        };
+
+        assertRegisters();
+
+        assertEquals(List.of(FORMER_MASTER), unregistered);
+    }
+
+    private void assertRegisters() {
+        assertEquals(
+                1,
+                registration.register(new TopicConfigSerializeWrapper(), false).size());
+    }
+
+    private final class NameServer implements NettyRequestProcessor {
+        @Override
+        public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+            if (request.getCode() != RequestCode.UNREGISTER_BROKER) {
+                return RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, "");
+            }
+            unregistered.add(String.valueOf(request.getExtFields().get("brokerAddr")));
+            return RemotingCommand.createResponseCommand(onUnregistration.getAsInt(), "");
+        }
+
+        @Override
+        public boolean rejectRequest() {
+            return false;
+        }
+    }
+}

@@ -29,7 +29,7 @@ class ControllersByNameTest {
                         "-Djdk.net.hosts.file=" + hosts,
                         "-Dsun.net.inetaddr.ttl=0",
                         "-Dsun.net.inetaddr.negative.ttl=0",
-"-Djava.security.properties=../bin/dns-cache.security",
+                        "-Djava.security.properties=../bin/dns-cache.security",
                         ControllersByName.class.getName(),
                         story.name(),
                         folder.toString()))

@@ -1,7 +1,5 @@
 package io.mqcontroller.agent.runtime;
 
-import org.awaitility.Awaitility;
-import java.time.Duration;
 import io.mqcontroller.proto.controller.AckRule;
 import io.mqcontroller.proto.controller.ApplyBrokerIdReply;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -26,8 +24,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 
 /**
  * A controller of one group with one broker, over a real socket; it elects the broker that asks. Its answers can be
@@ -121,7 +121,10 @@ public final class FakeController implements AutoCloseable {
     void end() throws IOException {
         server.close();
         // The port accepts connections until the thread that waits on it has woken up.
-        Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(() -> !acceptor.isAlive());
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !acceptor.isAlive());
         dropConnections();
     }
 

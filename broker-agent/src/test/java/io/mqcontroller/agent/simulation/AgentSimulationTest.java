@@ -75,10 +75,10 @@ class AgentSimulationTest {
 
     /**
      * An epoch file that names what is behind the log; one that names what was cut off; a former master whose own set holds all of a
-     * later master's.
+     * later master's; a master that writes under its predecessor's epoch, whose agent then rejects it.
      */
     @ParameterizedTest(name = "seed {0}, which is a rare one")
-    @ValueSource(longs = {632_573, 635_136, 646_155})
+    @ValueSource(longs = {632_573, 635_136, 646_155, 2_636_301_599L})
     void bearsWhatUnmodifiedBrokersSeldomDo(long seed) {
         Simulation.of(seed).run();
     }

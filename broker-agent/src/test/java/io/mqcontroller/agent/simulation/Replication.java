@@ -275,7 +275,7 @@ final class Replication {
             if (log.asSeen(false).needsOperator(known)) {
                 broker.simulation.note(broker.name, "is emptied by an operator, for a master that began with nothing");
                 log.wipe();
-            } else if (log.isForeign() && masters.leads()) {
+            } else if (masters.leads() && (log.isForeign() || broker.simulation.mayDiverge(broker.group()))) {
                 broker.simulation.note(broker.name, "is rejected, and gets a new store from an operator");
                 log.wipe();
             }

@@ -237,9 +237,14 @@ public final class Simulation {
                     && all.stream()
                             .allMatch(broker ->
                                     broker.isMaster() || broker.replication().isAligned())
-                    && (all.stream().anyMatch(SimBroker::wereEpochsMistaken)
+                    && (mayDiverge(group)
                             || all.stream().map(SimBroker::logSize).distinct().count() == 1);
         });
+    }
+
+    /** Whether an unmodified broker has omitted an epoch, so that logs may differ under equal epochs. */
+    boolean mayDiverge(GroupKey group) {
+        return brokersOf(group).stream().anyMatch(SimBroker::wereEpochsMistaken);
     }
 
     private static boolean hasAddressAsMaster(SimBroker broker) {

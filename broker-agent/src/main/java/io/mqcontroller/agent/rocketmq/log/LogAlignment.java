@@ -101,7 +101,7 @@ public final class LogAlignment {
                     "its commit log has another history than its master's: their epochs agree, but the"
                             + " messages at offset " + last.getAsLong()
                             + " differ. If its store comes from another group or from a wrong"
-                            + " backup, " + REBUILD);
+                            + " backup, or if an unmodified broker has been master since, " + REBUILD);
         }
     }
 

@@ -37,7 +37,7 @@ class OldClusterUpgradeIT extends UpgradeScenario {
         for (Pair pair : pairs) {
             await("it is known to both", () -> pair.master().hasLogged("to name server " + second.address() + " OK"));
         }
-        createTopic("orders", pairs.get(0).master(), pairs.get(1).master());
+        createTopic(first, "orders", pairs.get(0).master(), pairs.get(1).master());
         Traffic traffic = add(new Traffic(folder, nameServers, "orders"));
         await("messages flow", () -> traffic.acknowledged() > 500);
 

@@ -59,11 +59,15 @@ abstract class UpgradeScenario {
     }
 
     void createTopic(String topic, Broker... brokers) {
+        createTopic(nameServer, topic, brokers);
+    }
+
+    void createTopic(NameServer routedBy, String topic, Broker... brokers) {
         await("they take commands", () -> Stream.of(brokers)
                 .allMatch(broker -> broker.process().tail(50).contains("boot success")));
         ClientProcess.createTopic(
                 folder,
-                nameServer.address(),
+                routedBy.address(),
                 topic,
                 4,
                 Stream.of(brokers).map(Broker::address).toList());

@@ -26,7 +26,7 @@ class StaleBrokerIT {
     private static final String TOPIC = "read";
     private static final Map<String, String> QUEUE = Map.of("consumerGroup", "readers", "topic", TOPIC, "queueId", "0");
     private static final Map<String, String> PULL = Map.of(
-            "queueOffset", "50",
+            "queueOffset", "100",
             "maxMsgNums", "1",
             "sysFlag", "4",
             "commitOffset", "0",
@@ -103,6 +103,12 @@ class StaleBrokerIT {
     @Test
     @Tag("nightly")
     void aSlaveThatHasLeftTheSyncStateSet() throws IOException {
+        // A new master rewinds an offset that lies beyond the end of its queue.
+        try (WireClient producer = new WireClient(master.address(), cluster.groupName(), "producer", TOPIC)) {
+            for (int i = 0; i < 50; i++) {
+                producer.send(0);
+            }
+        }
         slave.process().freeze();
         commitAndEnd(master, slave.id().orElseThrow());
 

@@ -62,8 +62,18 @@ public final class ProduceCommand {
         new ProduceCommand(args, producer).run();
     }
 
-    private void run() throws Exception {
+    /** Fetches the route first. In a new JVM on a busy machine that takes seconds, which would count against the first send. */
+    private void start() throws MQClientException {
         producer.start();
+        try {
+            producer.fetchPublishMessageQueues(topic);
+        } catch (MQClientException e) {
+            // The sends report a missing route.
+        }
+    }
+
+    private void run() throws Exception {
+        start();
         AtomicBoolean running = new AtomicBoolean(true);
         Thread sender = new Thread(() -> sendWhile(running), "sender");
         sender.start();

@@ -38,13 +38,27 @@ public final class ConsumerRewind {
     private final AtomicReference<@Nullable Watch> watch = new AtomicReference<>();
     private volatile boolean hasBeenSlave;
 
-    /** @param client the id of a broadcasting consumer; empty where the group shares its position */
-    record Reader(String group, String client, String topic, int queue) {}
+    /**
+     * Identifies one consumer of a queue. A group has no common position: the first member to arrive takes all queues, while their
+     * former owners still have stale offsets.
+     *
+     * @param client empty for connections without a heartbeat, such as a proxy's
+     */
+    record Reader(String group, String client, String topic, int queue) {
+        Reader anonymous() {
+            return new Reader(group, "", topic, queue);
+        }
+    }
 
     /** Says that a client has asked this master for an offset of a queue, as it does to start or to seek. */
     record Lookup(ChannelId connection, String topic, int queue) {}
 
-    private record Watch(long logEnd, long untilNanos, Map<Reader, ConsumerPosition> positions, Set<Lookup> lookups) {}
+    private record Watch(
+            long logEnd,
+            long untilNanos,
+            Map<Reader, ConsumerPosition> positions,
+            Map<Reader, ChannelId> lastConnections,
+            Set<Lookup> lookups) {}
 
     public ConsumerRewind(BrokerController broker, LongSupplier nanos) {
         this.broker = broker;
@@ -72,6 +86,7 @@ public final class ConsumerRewind {
         watch.set(new Watch(
                 store.getMaxPhyOffset(),
                 nanos.getAsLong() + WATCH_NANOS,
+                new ConcurrentHashMap<>(),
                 new ConcurrentHashMap<>(),
                 ConcurrentHashMap.newKeySet()));
         broker.getConsumerOffsetManager().getOffsetTable().forEach((pair, queues) -> {
@@ -120,15 +135,24 @@ public final class ConsumerRewind {
     }
 
     /** Empty: the reader's offsets are not checked. */
-    Optional<ConsumerPosition> positionOf(Reader reader) {
+    Optional<ConsumerPosition> positionOf(Reader reader, ChannelId connection) {
         Watch now = watch.get();
         if (now == null || !isOrdinary(reader)) {
             return Optional.empty();
         }
         if (now.positions.size() < MAX_TRACKED && !now.positions.containsKey(reader)) {
-            now.positions.putIfAbsent(reader, new ConsumerPosition(firstOffsetFrom(reader, now.logEnd)));
+            // A consumer may pull before its first heartbeat names it.
+            ConsumerPosition earlier = now.lastConnections.remove(reader.anonymous(), connection)
+                    ? now.positions.remove(reader.anonymous())
+                    : null;
+            now.positions.putIfAbsent(
+                    reader, earlier != null ? earlier : new ConsumerPosition(firstOffsetFrom(reader, now.logEnd)));
         }
-        return Optional.ofNullable(now.positions.get(reader));
+        ConsumerPosition position = now.positions.get(reader);
+        if (position != null && reader.client.isEmpty()) {
+            now.lastConnections.put(reader, connection);
+        }
+        return Optional.ofNullable(position);
     }
 
     /** The offsets of static topics and light queues are not those of a queue of that name. */

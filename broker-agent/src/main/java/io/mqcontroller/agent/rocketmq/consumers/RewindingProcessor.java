@@ -17,7 +17,6 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
-import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 
 /** Applies the {@link ConsumerRewind} to pulls and offset commits before RocketMQ serves them. */
 record RewindingProcessor(NettyRequestProcessor stock, ConsumerRewind rewind, BrokerController broker)
@@ -48,17 +47,15 @@ record RewindingProcessor(NettyRequestProcessor stock, ConsumerRewind rewind, Br
         }
         String group = text(request, "consumerGroup");
         ConsumerGroupInfo online = broker.getConsumerManager().getConsumerGroupInfo(group);
-        ClientChannelInfo client = online != null && online.getMessageModel() == MessageModel.BROADCASTING
-                ? online.findChannel(channel)
-                : null;
+        ClientChannelInfo client = online == null ? null : online.findChannel(channel);
         Reader reader = new Reader(group, client == null ? "" : client.getClientId(), lookup.topic(), lookup.queue());
         if (request.getCode() != RequestCode.UPDATE_CONSUMER_OFFSET) {
-            return rewind.positionOf(reader)
+            return rewind.positionOf(reader, channel.id())
                     .flatMap(position -> checkPull(request, reader, position, rewind.hasSeen(lookup)));
         }
         // A tool that sets the offset of a stopped group waits for the response.
         if ((online != null || request.isOnewayRPC()) && !rewind.hasSeen(lookup)) {
-            rewind.positionOf(reader).ifPresent(position -> checkCommit(request, reader, position));
+            rewind.positionOf(reader, channel.id()).ifPresent(position -> checkCommit(request, reader, position));
         }
         return Optional.empty();
     }

@@ -8,20 +8,26 @@ import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.DefaultChannelId;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
+import org.apache.rocketmq.remoting.protocol.heartbeat.ConsumeType;
+import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("stores")
 class ConsumerRewindTest extends StoreScenario {
     private final AtomicLong nanos = new AtomicLong();
-    private final ChannelHandlerContext client =
-            new EmbeddedChannel(new ChannelInboundHandlerAdapter()).pipeline().firstContext();
+    private ChannelHandlerContext client = connect();
     private StoreReplica master;
     private BrokerController broker;
     private ConsumerRewind rewind;
@@ -96,6 +101,51 @@ class ConsumerRewindTest extends StoreScenario {
         assertEquals(30, commit(30));
     }
 
+    @ParameterizedTest(name = "after its heartbeat: {0}")
+    @ValueSource(booleans = {true, false})
+    void aLateConsumerIsMovedBackAlthoughAnotherHasPulledFromItsQueue(boolean registered) throws Exception {
+        promoteAndWrite(100);
+        heartbeat("early");
+        assertServed(pull(10, 10));
+
+        client = connect();
+        if (registered) {
+            heartbeat("late");
+        }
+
+        assertEquals(10, commit(30));
+        assertRedirected(ResponseCode.PULL_OFFSET_MOVED, pull(30, 30));
+    }
+
+    @Test
+    void aValidPositionFollowsItsConsumerOnly() throws Exception {
+        promoteAndWrite(100);
+        ChannelHandlerContext first = client;
+        assertServed(pull(10, 10));
+
+        client = connect();
+        heartbeat("late");
+        assertRedirected(ResponseCode.PULL_OFFSET_MOVED, pull(30, 30));
+
+        client = first;
+        heartbeat("early");
+        assertServed(pull(20, 20));
+
+        client = connect();
+        heartbeat("early");
+        assertServed(pull(40, 40));
+    }
+
+    @Test
+    void theConnectionsOfAProxyShareAPosition() throws Exception {
+        promoteAndWrite(100);
+        assertServed(pull(10, 10));
+
+        client = connect();
+
+        assertServed(pull(20, 20));
+    }
+
     @Test
     void replicatedOffsetsBeyondTheEndAreMovedBack() {
         ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
@@ -132,6 +182,23 @@ class ConsumerRewindTest extends StoreScenario {
         broker.getConsumerOffsetManager().commitOffset("", "ahead", "t", 0, 30);
         promoteAndWrite(100);
         assertEquals(10, broker.getConsumerOffsetManager().queryOffset("ahead", "t", 0));
+    }
+
+    private static ChannelHandlerContext connect() {
+        return new EmbeddedChannel(DefaultChannelId.newInstance(), new ChannelInboundHandlerAdapter())
+                .pipeline()
+                .firstContext();
+    }
+
+    private void heartbeat(String clientId) {
+        broker.getConsumerManager()
+                .registerConsumerWithoutSub(
+                        "g",
+                        new ClientChannelInfo(client.channel(), clientId, LanguageCode.JAVA, 0),
+                        ConsumeType.CONSUME_PASSIVELY,
+                        MessageModel.CLUSTERING,
+                        ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET,
+                        false);
     }
 
     private void promoteAndWrite(int messages) {

@@ -100,8 +100,8 @@ public final class LogAlignment {
             throw new ImpossibleException(
                     "its commit log has another history than its master's: their epochs agree, but the"
                             + " messages at offset " + last.getAsLong()
-                            + " differ. If its store comes from another group or from a wrong"
-                            + " backup, or if an unmodified broker has been master since, " + REBUILD);
+                            + " differ. After a foreign store, a wrong backup or an unmodified"
+                            + " master, " + REBUILD);
         }
     }
 

@@ -44,6 +44,7 @@ class ForeignLogTest extends StoreScenario {
         slave.follow(master, 1);
 
         assertTrue(awaitProblem().contains("has another history"), slave::toString);
+        assertTrue(awaitProblem().length() <= 255, "the controllers would cut off the remedy");
         assertEquals(end, slave.ranges().end());
         assertFalse(Files.exists(folder.resolve("2/cut-off")));
         assertNull(slave.roles().followingWithCommonHistory(), "the log comparison would overwrite it");

@@ -15,6 +15,7 @@ record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLo
     @Override
     public void run() {
         try {
+            JsonWarmUp.run();
             ownLog.leads();
             client.getAllDelayOffset(ownAddress);
             ownLog.epochs();

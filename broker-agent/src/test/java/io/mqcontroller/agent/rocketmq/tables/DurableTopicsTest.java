@@ -53,14 +53,17 @@ class DurableTopicsTest {
 
         assertNull(durable.executeBeforePutMessage(StoreReplica.message("first", Map.of())));
         assertTrue(durable.isDurable("t"));
+        opened.forEach(table -> table.setMaster(false));
         Files.writeString(store.resolve("config/topics.json"), "");
         Files.writeString(store.resolve("config/topics.json.bak"), "");
         StoreRepair.repair(StoreCheck.findings(files()));
 
-        topics.getTopicConfigTable().clear();
-        assertTrue(topics.load());
-        openAsMaster(broker);
-        assertEquals(compacted(), topics.selectTopicConfig("t"));
+        BrokerController restarted = UnstartedBroker.in(store);
+        assertTrue(restarted.getTopicConfigManager().load());
+        openAsMaster(restarted);
+        assertEquals(compacted(), restarted.getTopicConfigManager().selectTopicConfig("t"));
+
+        StoreInternals.putTopic(topics, compacted());
         assertFalse(durable.isDurable("t"), "an equal topic may have been created again");
     }
 

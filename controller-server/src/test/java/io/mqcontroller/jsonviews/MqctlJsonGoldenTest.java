@@ -1,0 +1,89 @@
+package io.mqcontroller.jsonviews;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.raft.compatibility.GoldenFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the JSON and the exit code of every {@code mqctl} report with the golden files, for fixed replies and files. */
+class MqctlJsonGoldenTest {
+    /** A kind is the first argument of Report's constructor, or of a method or constructor that forwards it. */
+    private static final Pattern KIND =
+            Pattern.compile("\\b(?:Report|report|super)\\(\\s*(?:\\w+ \\? )?\"([A-Z]\\w+)\"(?: : \"([A-Z]\\w+)\")?");
+
+    /**
+     * The kinds that are never printed as JSON. Only the live screen of {@code watch} has Problems. The other three fail with an
+     * internal error, because the JSON writer takes each Path of their field "folders" for an endlessly nested list.
+     */
+    private static final Set<String> WITHOUT_JSON =
+            Set.of("Problems", "Certificates", "SecurityInit", "SecurityAddGroup");
+
+    private static final JsonFacts FACTS = new JsonFacts();
+    private static final Set<String> PRINTED_KINDS = new TreeSet<>();
+
+    @BeforeAll
+    static void runAllCases(@TempDir Path directory) throws IOException {
+        Placeholders placeholders = new Placeholders();
+        placeholders.define("$DIR", directory);
+        FixtureFiles.writeTo(directory, placeholders);
+        try (FixtureControllers controllers = new FixtureControllers(placeholders);
+                FixtureBroker a = new FixtureBroker("a", placeholders);
+                FixtureBroker b = new FixtureBroker("b", placeholders)) {
+            MqctlViews mqctl = new MqctlViews(FACTS, directory, placeholders);
+            for (ViewCase source : ViewCase.read("mqctl-cases.txt")) {
+                controllers.select(source.variants());
+                a.select(source.variants());
+                b.select(source.variants());
+                mqctl.run(source, source.words());
+            }
+            PRINTED_KINDS.addAll(mqctl.kinds());
+        }
+    }
+
+    @Test
+    void everyRecordedFieldKeepsItsValue() {
+        GoldenFiles.assertCompatible("json-mqctl", FACTS.all());
+    }
+
+    @Test
+    void everyKindOfReportHasACase() throws IOException {
+        Set<String> kinds = kindsInSources();
+        kinds.removeAll(WITHOUT_JSON);
+
+        assertEquals(Set.of(), without(kinds, PRINTED_KINDS), "add a case to mqctl-cases.txt for each of these kinds");
+        assertEquals(
+                Set.of(),
+                without(PRINTED_KINDS, kinds),
+                "WITHOUT_JSON lists these kinds, or the pattern KIND misses them");
+    }
+
+    private static Set<String> without(Set<String> all, Set<String> removed) {
+        Set<String> rest = new TreeSet<>(all);
+        rest.removeAll(removed);
+        return rest;
+    }
+
+    private static Set<String> kindsInSources() throws IOException {
+        Set<String> kinds = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/mqcontroller/mqctl"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                KIND.matcher(Files.readString(file))
+                        .results()
+                        .flatMap(match -> Stream.of(match.group(1), match.group(2)))
+                        .filter(Objects::nonNull)
+                        .forEach(kinds::add);
+            }
+        }
+        return kinds;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Compares the JSON of {@code mqctl} and of the HTTP API with the golden files. Cases and fixtures are in the resources' {@code
+ * json-views}.
+ */
+@NullMarked
+package io.mqcontroller.jsonviews;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package io.mqcontroller.agent.rocketmq.comparison;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.compatibility.FormatFacts;
+import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.raft.compatibility.ReleasedFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the files and the damage report of the background comparison of commit logs. */
+@NullMarked
+class ComparisonFormatsGoldenTest {
+    private static final long FILE_BYTES = 16 << 20;
+
+    @Test
+    void filesKeepTheirNamesAndBytes(@TempDir Path store) throws IOException {
+        new KnownChecksums(store.resolve("logChecksums"), FILE_BYTES).remember(FILE_BYTES + 4_096, List.of(11, 12));
+        new ComparisonCheckpoint(store.toString()).write(FILE_BYTES + 13, FILE_BYTES);
+
+        assertEquals(FILE_BYTES + 13, new ComparisonCheckpoint(store.toString()).read());
+        FormatFacts facts = new FormatFacts();
+        facts.addFiles("written", store);
+        facts.assertCompatible("comparison-files");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2.0, 0x214bcdb0", "0.3.0, 0x8238f19b", "0.4.0, 0x99cf6acd"})
+    void releasedChecksumsAreRead(String release, long firstChecksum, @TempDir Path directory) throws IOException {
+        new ReleasedFiles(release).unpackBrokers(directory, "b1/logChecksums/");
+        KnownChecksums known = new KnownChecksums(directory.resolve("b1/logChecksums"), FILE_BYTES);
+        assertEquals(Optional.of(List.of((int) firstChecksum)), known.of(new ByteRange(0, 4_096)));
+    }
+
+    @Test
+    void damageReportsKeepTheirFields() {
+        List<ByteRange> ownDamage = new ArrayList<>();
+        DamageReports master = new DamageReports(new GroupIdentity("c", "g"), () -> Set.of(2L), ownDamage::add);
+
+        assertEquals(
+                "true",
+                master.processRequest(null, report(Map.of("slave", "2", "damaged", "true")))
+                        .getExtFields()
+                        .get("inSync"));
+        assertTrue(master.isDamaged(2));
+        master.processRequest(null, report(Map.of("slave", "2", "masterFrom", "11", "masterTo", "12")));
+        assertEquals(List.of(new ByteRange(11, 12)), ownDamage);
+    }
+
+    private static RemotingCommand report(Map<String, String> fields) {
+        RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
+        fields.forEach(request::addExtField);
+        return request;
+    }
+}

@@ -1,0 +1,73 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.agent.compatibility.FormatFacts;
+import io.mqcontroller.agent.store.Deletion;
+import io.mqcontroller.agent.store.Deletions;
+import io.mqcontroller.raft.compatibility.ReleasedFiles;
+import java.io.DataInput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the messages and the checkpoint file by which consume queues are compared. */
+@NullMarked
+class QueueFormatsGoldenTest {
+    private static final QueueId QUEUE = new QueueId("T", 11);
+    private static final Map<QueueId, QueueState> STATES = Map.of(QUEUE, new QueueState(true, 12, 13, 14, 15));
+
+    private final FormatFacts facts = new FormatFacts();
+
+    @Test
+    void messagesKeepTheirEncoding() throws IOException {
+        QueueChanges.Cursor cursor = new QueueChanges.Cursor(21, 22);
+        QueueProtocol.StatesRequest request = new QueueProtocol.StatesRequest(
+                1, cursor, 2, true, Optional.of(new QueueProtocol.DeletionsRequest(3, Map.of(QUEUE, 4L))));
+        Deletions.Page deletions = new Deletions.Page(5, false, 6, List.of(new Deletion(QUEUE.subject(), 7)));
+        QueueProtocol.States states = new QueueProtocol.States(
+                1, 2, 3, 4, new QueueChanges.Page(cursor, true, STATES), Optional.of(deletions));
+        QueueProtocol.EntriesRequest entriesRequest = new QueueProtocol.EntriesRequest(QUEUE, 1);
+        QueueProtocol.Entries entries = new QueueProtocol.Entries(List.of(new QueueEntry(1, (short) 2, 3, 4, 5)));
+
+        assertEquals(request, QueueProtocol.StatesRequest.read(add("states request", request::write, 61)));
+        assertEquals(states, QueueProtocol.States.read(add("states", states::write, 130)));
+        assertEquals(
+                entriesRequest, QueueProtocol.EntriesRequest.read(add("entries request", entriesRequest::write, 15)));
+        assertEquals(entries, QueueProtocol.Entries.read(add("entries", entries::write, 34)));
+        facts.assertCompatible("queue-messages");
+    }
+
+    private DataInput add(String name, QueueProtocol.Part message, int length) throws IOException {
+        return QueueProtocol.decode(facts.addPrefix(name, QueueProtocol.encode(message), length));
+    }
+
+    @Test
+    void theCheckpointKeepsItsBytes(@TempDir Path store) throws IOException {
+        QueueCheckpoint checkpoint = new QueueCheckpoint(1, 2, 3, STATES);
+        checkpoint.write(store.resolve("queueCheckpoint"));
+
+        assertEquals(Optional.of(checkpoint), QueueCheckpoint.read(store.resolve("queueCheckpoint")));
+        facts.addFiles("written", store);
+        facts.assertCompatible("queue-checkpoint");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b1/queueCheckpoint", "b2/queueCheckpoint"})
+    void releasedCheckpointsAreRead(String file, @TempDir Path directory) throws IOException {
+        new ReleasedFiles("0.4.0").unpackBrokers(directory, file);
+        QueueCheckpoint checkpoint =
+                QueueCheckpoint.read(directory.resolve(file)).orElseThrow();
+        assertEquals(148_570, checkpoint.closedAt());
+        assertEquals(
+                450,
+                checkpoint.states().values().stream().mapToLong(QueueState::end).sum());
+    }
+}

@@ -1,0 +1,85 @@
+package io.mqcontroller.agent.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.compatibility.FormatFacts;
+import io.mqcontroller.proto.config.BrokerState;
+import io.mqcontroller.proto.config.StoreFiles;
+import io.mqcontroller.raft.compatibility.GoldenFiles;
+import io.mqcontroller.raft.compatibility.ReleasedFiles;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the names of a broker store's files, the journal of deletions, and that released stores need no repair. */
+@NullMarked
+class StoreFilesGoldenTest {
+    /** {@link BrokerState} is the inventory of a store. It has the names that only a running broker would otherwise show. */
+    @Test
+    void filesKeepTheirNames() {
+        GoldenFiles.assertCompatible(
+                "store-file-names",
+                Stream.of(BrokerState.values())
+                        .flatMap(state -> state.paths().stream())
+                        .toList());
+    }
+
+    @Test
+    void deletionsKeepTheirBytes(@TempDir Path store) throws IOException {
+        DeletionJournal.Block first =
+                new DeletionJournal.Block(11, List.of(new Deletion(new Deletion.Subject("T", 12), 13)));
+        DeletionJournal.Block second =
+                new DeletionJournal.Block(14, List.of(new Deletion(new Deletion.Subject("U", 15), 16)));
+        DeletionJournal journal = new DeletionJournal(store);
+        journal.replaceBy(first);
+        journal.append(second);
+
+        assertEquals(List.of(first, second), new DeletionJournal(store).read());
+        FormatFacts facts = new FormatFacts();
+        facts.addFiles("written", store);
+        facts.assertCompatible("deletion-files");
+    }
+
+    @Test
+    void releasedDeletionsAreRead(@TempDir Path directory) throws IOException {
+        new ReleasedFiles("0.4.0").unpackBrokers(directory, "b1/deletions");
+        assertEquals(
+                List.of(new DeletionJournal.Block(132_280, List.of()), new DeletionJournal.Block(99_190, List.of())),
+                new DeletionJournal(directory.resolve("b1")).read());
+    }
+
+    /** Of this release there are no whole stores. */
+    @Test
+    void epochFilesOfTheOldestReleaseAreIntact(@TempDir Path directory) throws IOException {
+        new ReleasedFiles("0.1.0").unpackBrokers(directory, "");
+        for (String broker : List.of("broker-agent", "broker-apache")) {
+            assertTrue(
+                    SmallFile.EPOCHS.isWhole(Files.readAllBytes(directory.resolve(broker + "/epochFileCheckpoint"))),
+                    broker);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+    void releasedStoresNeedNoRepair(String release, @TempDir Path directory) throws IOException {
+        new ReleasedFiles(release).unpackBrokers(directory, "");
+        for (String broker : List.of("b1", "b2")) {
+            Properties keys = new Properties();
+            keys.load(new StringReader(Files.readString(directory.resolve(broker + ".conf"))));
+            StoreFiles store = StoreFiles.of(keys);
+
+            assertTrue(Files.exists(store.identity()));
+            assertEquals(List.of(), StoreCheck.findings(store), broker);
+        }
+    }
+}

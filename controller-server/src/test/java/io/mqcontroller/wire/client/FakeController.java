@@ -61,6 +61,8 @@ public final class FakeController implements AutoCloseable {
     }
 
     private void serve(Socket socket) throws IOException {
+        // Nagle's algorithm would delay each reply by 40 ms.
+        socket.setTcpNoDelay(true);
         DataInputStream in = new DataInputStream(socket.getInputStream());
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(in.readInt());

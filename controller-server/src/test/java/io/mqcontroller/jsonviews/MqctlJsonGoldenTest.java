@@ -21,12 +21,8 @@ class MqctlJsonGoldenTest {
     private static final Pattern KIND =
             Pattern.compile("\\b(?:Report|report|super)\\(\\s*(?:\\w+ \\? )?\"([A-Z]\\w+)\"(?: : \"([A-Z]\\w+)\")?");
 
-    /**
-     * The kinds that are never printed as JSON. Only the live screen of {@code watch} has Problems. The other three fail with an
-     * internal error, because the JSON writer takes each Path of their field "folders" for an endlessly nested list.
-     */
-    private static final Set<String> WITHOUT_JSON =
-            Set.of("Problems", "Certificates", "SecurityInit", "SecurityAddGroup");
+    /** Only the live screen of {@code watch} has this kind. */
+    private static final Set<String> WITHOUT_JSON = Set.of("Problems");
 
     private static final JsonFacts FACTS = new JsonFacts();
     private static final Set<String> PRINTED_KINDS = new TreeSet<>();

@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.report;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class YamlText {
             Map<Object, Object> fields = new LinkedHashMap<>();
             object.forEach((name, field) -> fields.put(name, plain(field)));
             return fields;
-        } else if (value instanceof Iterable<?> list) {
+        } else if (value instanceof Collection<?> list) {
             List<Object> elements = new ArrayList<>();
             list.forEach(element -> elements.add(plain(element)));
             return elements;

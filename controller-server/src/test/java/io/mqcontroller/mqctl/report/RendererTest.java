@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,19 @@ class RendererTest {
                     .row("n0", Cell.bytes(1536), Cell.of("ok", Cell.Tone.GOOD))
                     .row("longer", Cell.bytes(3), ""))
             .line("and a line", Cell.Tone.BAD);
+
+    /** A path is iterable, and each of its elements is a path again. */
+    @Test
+    void aPathIsText() {
+        Report report = new Report("Sample").field("folders", List.of(Path.of("out/ca")));
+
+        for (Format format : List.of(Format.json, Format.yaml)) {
+            String text = new Renderer(format, false, Integer.MAX_VALUE, false).render(report);
+            assertEquals(
+                    List.of("out/ca"),
+                    new Yaml().<Map<String, Object>>load(text).get("folders"));
+        }
+    }
 
     @Test
     void jsonHasTheFieldsInTheirOrderUnderASchemaVersion() {

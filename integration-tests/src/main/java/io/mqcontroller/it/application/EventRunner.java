@@ -21,6 +21,8 @@ public final class EventRunner {
     private static final long ROLE_CHANGE_MS = 31_000;
 
     private static final long OUTAGE_MS = 20_000;
+    /** Several leases long. */
+    private static final long CONTROLLER_OUTAGE_MS = 8_000;
 
     private final ReferenceCluster cluster;
     private final TestCluster servers;
@@ -74,6 +76,7 @@ public final class EventRunner {
             case SWITCHOVER -> () -> changeRole(this::switchOver);
             case SLAVE_HANGS -> () -> fail(cluster.slaves().get(0), Fault.FROZEN, 0);
             case SLAVE_KILLED -> () -> fail(cluster.slaves().get(0), Fault.KILLED, 0);
+            case CONTROLLERS_DOWN -> this::loseControllers;
             case NO_FAULT -> () -> {};
         };
     }
@@ -120,6 +123,13 @@ public final class EventRunner {
         struckMs = System.currentTimeMillis();
         sleepUntil(struckMs + OUTAGE_MS);
         slaves.forEach(Fault.KILLED::heal);
+    }
+
+    private void loseControllers() {
+        servers.controllers().killAll();
+        sleepUntil(struckMs + CONTROLLER_OUTAGE_MS);
+        application.awaitFlow();
+        servers.heal();
     }
 
     private void drainMaster() {

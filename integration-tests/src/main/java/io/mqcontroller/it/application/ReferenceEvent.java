@@ -25,6 +25,8 @@ public enum ReferenceEvent {
     SWITCHOVER,
     SLAVE_HANGS,
     SLAVE_KILLED,
+    /** All are killed, and stay down for longer than a lease. */
+    CONTROLLERS_DOWN,
     NO_FAULT;
 
     /** Whether even a faultless broker could cause this violation at this event. */
@@ -36,7 +38,7 @@ public enum ReferenceEvent {
             case MASTER_RESTARTED, MASTER_KILLED -> repeated || (failed && violation.atMs() <= window.struckMs());
             // RocketMQ's consumer leaves without committing the message in its handler.
             case SWITCHOVER_WITH_REBALANCE -> repeated && MessageKind.of(violation.key()) == MessageKind.ORDERED;
-            case MASTER_STOPPED, ROLL, DRAIN, SWITCHOVER, SLAVE_HANGS, SLAVE_KILLED -> false;
+            case MASTER_STOPPED, ROLL, DRAIN, SWITCHOVER, SLAVE_HANGS, SLAVE_KILLED, CONTROLLERS_DOWN -> false;
             // RocketMQ rejects a send that was queued for 200 ms. Without a fault, that only measures the machine.
             case NO_FAULT -> failed && violation.detail().contains("[TIMEOUT_CLEAN_QUEUE]");
         };

@@ -59,7 +59,7 @@
     <firstSeed/>
     <!-- The suite: JUnit tag expressions for unit tests and for *IT classes. The profiles select the other suites. -->
     <test.tags>!extended &amp; !nightly</test.tags>
-    <it.tags>basic &amp; !nightly</it.tags>
+    <it.tags>basic</it.tags>
     <it.includes>*IT</it.includes>
     <!-- Narrows the *IT classes of a suite: -Dit.only='!network' -->
     <it.only>any() | none()</it.only>
@@ -71,6 +71,8 @@
     <test.timeout>15m</test.timeout>
     <test.forkTimeoutSeconds>3600</test.forkTimeoutSeconds>
     <coverage.agent/>
+    <!-- The archive and its bill of materials would take a tenth of the default suite's budget. Builds without tests make them. -->
+    <archive.skip>true</archive.skip>
     <!-- In runs of seconds the optimizing compiler takes more CPU time than it saves. Long runs are faster with -Dtest.jvm= -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
 
@@ -280,23 +282,33 @@
       </properties>
     </profile>
     <profile>
+      <id>without-running-tests</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><archive.skip>false</archive.skip></properties>
+    </profile>
+    <profile>
+      <id>without-compiling-tests</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <properties><archive.skip>false</archive.skip></properties>
+    </profile>
+    <profile>
       <!-- The tests that .ci/run adds to the default suite: they need root, other programs, or more time. -->
       <id>extended</id>
       <properties>
+        <archive.skip>false</archive.skip>
         <test.tags>extended &amp; !nightly</test.tags>
-        <it.tags>!basic &amp; !nightly</it.tags>
+        <it.tags>extended &amp; !basic</it.tags>
         <it.java>${it.isolatedJava}</it.java>
       </properties>
     </profile>
     <profile>
-      <!-- The tests of .ci/nightly. -->
+      <!-- The tests of .ci/nightly. Use it with the profile "extended", which lays out the older RocketMQ releases. -->
       <id>nightly</id>
       <properties>
         <test.tags>nightly</test.tags>
-        <it.tags>nightly</it.tags>
+        <it.tags>!extended &amp; !basic</it.tags>
         <it.java>${it.isolatedJava}</it.java>
-        <test.timeout>3h</test.timeout>
-        <test.forkTimeoutSeconds>14400</test.forkTimeoutSeconds>
+        <test.timeout>45m</test.timeout>
       </properties>
     </profile>
     <profile>
@@ -335,8 +347,14 @@
       </build>
     </profile>
     <profile>
+      <!-- The Debian package beside the archive. -->
+      <id>deb</id>
+      <properties><archive.skip>false</archive.skip></properties>
+    </profile>
+    <profile>
       <!-- The container images beside the archive. -->
       <id>image</id>
+      <properties><archive.skip>false</archive.skip></properties>
       <modules><module>archive/image</module></modules>
     </profile>
     <profile>
@@ -344,6 +362,7 @@
       <id>kubernetes</id>
       <modules><module>archive/image</module></modules>
       <properties>
+        <archive.skip>false</archive.skip>
         <test.tags>kubernetes</test.tags>
         <it.includes>*OnKubernetes</it.includes>
         <it.tags>network</it.tags>

@@ -1,5 +1,5 @@
-# Runs the stages of .ci/run and .ci/nightly, and installs what they need. A stage NAME is a function stage_NAME, with underscores
-# for dashes.
+# Runs the stages of .ci/run and the shards of .ci/nightly, and installs what they need. The calling script lists them in "stages",
+# and defines "stage", which runs one by its name.
 # shellcheck shell=bash
 
 PATH=$PATH:$PWD/target/tools/bin
@@ -62,7 +62,7 @@ select_stages() { # [--list | STAGE...]
     fi
     for name; do
         if [[ " ${stages[*]} " != *" $name "* ]]; then
-            echo "unknown stage \"$name\"; expected --list, or any of: ${stages[*]}" >&2
+            echo "unknown stage \"$name\"; expected any of: ${stages[*]}" >&2
             exit 2
         fi
     done
@@ -70,7 +70,7 @@ select_stages() { # [--list | STAGE...]
     (($# > 0)) || selected=("${stages[@]}")
     scratch=$(mktemp -d)
     trap 'rm -rf "$scratch"' EXIT
-    touch "$scratch/started"
+    touch "$scratch"/{started,results}
     rm -rf integration-tests/target/{failover-report.txt,failures}
     need git javac:openjdk-17-jdk-headless mvn:maven
     mvn -B -version
@@ -80,10 +80,11 @@ select_stages() { # [--list | STAGE...]
 run_stage() { # STAGE
     local stage=$1 began=$SECONDS status result=passed
     echo "== stage $stage"
+    touch "$scratch/$stage.started"
     set +e
     (
         set -e
-        "stage_${stage//-/_}"
+        stage "$stage"
     )
     status=$?
     set -e
@@ -91,10 +92,26 @@ run_stage() { # STAGE
     printf '%-18s %s after %d s\n' "$stage" "$result" $((SECONDS - began)) | tee -a "$scratch/results"
 }
 
+has_passed() { # STAGE
+    grep -q "^$1 *passed" "$scratch/results"
+}
+
+# Prints the last line of each class's report.
+reports_since() { # FILE
+    find . -path '*/target/*-reports/*.txt' -newer "$1" -exec sed -n '/^Tests run/p' {} +
+}
+
+# Keeps what .ci/record-durations needs of a run that has just passed.
+keep_reports() { # SECTION FIRST_STAGE
+    local started=$scratch/$2.started
+    mkdir -p target/runs
+    { echo $(($(date +%s) - $(date -r "$started" +%s))) && reports_since "$started"; } > "target/runs/$1"
+}
+
 # Prints the measurements and results, and fails if a stage has failed.
 summarize() {
     local classes=$scratch/classes
-    find . -path '*/target/*-reports/*.txt' -newer "$scratch/started" -exec sed -n '/^Tests run/p' {} + > "$classes"
+    reports_since "$scratch/started" > "$classes"
     if [[ -f integration-tests/target/failover-report.txt ]]; then
         echo "== measurements"
         cat integration-tests/target/failover-report.txt

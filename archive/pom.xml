@@ -29,6 +29,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <configuration><skip>${archive.skip}</skip></configuration>
         <executions>
           <execution>
             <!-- One after the other, in the phases between "package" and the end of "verify": this, the archive, packages made of it,
@@ -75,6 +76,7 @@
             <phase>integration-test</phase>
             <goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>${archive.skip}</skipAssembly>
               <finalName>mqcontroller-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>

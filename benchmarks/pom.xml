@@ -13,18 +13,9 @@
   <name>benchmarks</name>
   <description>Our controllers beside both types of Apache's, under the same load on the same machine.</description>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-all</artifactId><version>5.5.0</version>
-        <type>pom</type><scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-integration-tests</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-remoting</artifactId><version>5.5.0</version></dependency>
+    <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-remoting</artifactId><version>5.5.1</version></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>provided</scope></dependency>
@@ -49,9 +40,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <echo level="info">The tests are in two parts, and one build runs one part (docs/testing.md):</echo>
-                <echo level="info">  mvn -B verify             unit tests, simulations, failovers of real brokers</echo>
-                <echo level="info">  mvn -B verify -Pextended  tests that need root, Chromium, Prometheus, OpenSSL or more time</echo>
+                <echo level="info">A build runs one suite of tests. .ci/run and .ci/nightly run the others; see docs/testing.md.</echo>
               </target>
             </configuration>
           </execution>

@@ -156,6 +156,7 @@
             <phase>verify</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
+              <skip>${archive.skip}</skip>
               <projectType>application</projectType>
               <outputFormat>xml</outputFormat>
               <skipAttach>true</skipAttach>
@@ -187,6 +188,7 @@
             <phase>verify</phase>
             <goals><goal>run</goal></goals>
             <configuration>
+              <skip>${archive.skip}</skip>
               <target>
                 <zip destfile="${project.build.directory}/dist/rocksdbjni-${rocksdb.version}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${lib.folder}/rocksdbjni-${rocksdb.version}.jar" excludes="**/*.so,**/*.dll,**/*.jnilib"/>

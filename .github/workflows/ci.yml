@@ -1,4 +1,4 @@
-# Runs each stage of .ci/run, or at night of .ci/nightly, as a job of its own.
+# Runs each stage of .ci/run, or at night each shard of .ci/nightly, as a job of its own.
 name: CI
 
 on:
@@ -32,7 +32,7 @@ jobs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
       - uses: actions/checkout@v5
-      # The Kubernetes stage needs cgroup v1, which hosted runners lack.
+      # The Kubernetes shard needs cgroup v1, which hosted runners lack.
       - id: list
         run: echo "stages=$(".ci/$SUITE" --list | jq -Rnc '[inputs] - ["kubernetes"]')" >> "$GITHUB_OUTPUT"
 
@@ -40,7 +40,7 @@ jobs:
     name: ${{ matrix.stage }}
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -80,3 +80,4 @@ jobs:
             integration-tests/target/lifecycle
             controller-server/src/test/resources/io/mqcontroller/fuzz
             target/known-faults
+            target/runs

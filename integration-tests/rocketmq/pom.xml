@@ -14,12 +14,6 @@
 
   <modules>
     <module>5.5.1</module>
-    <module>5.5.0</module>
-    <module>5.4.0</module>
-    <module>5.3.3</module>
-    <module>5.3.0</module>
-    <module>5.1.4</module>
-    <module>4.9.7</module>
     <module>client-driver</module>
   </modules>
 
@@ -49,6 +43,19 @@
       </properties>
     </profile>
     <!-- The following are laid out only on request. -->
+    <profile>
+      <!-- The default suite needs no older release. "mvn -DskipTests package" builds everything, for the launchers and benchmarks. -->
+      <id>extended</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <modules>
+        <module>5.5.0</module>
+        <module>5.4.0</module>
+        <module>5.3.3</module>
+        <module>5.3.0</module>
+        <module>5.1.4</module>
+        <module>4.9.7</module>
+      </modules>
+    </profile>
     <profile>
       <id>proxy</id>
       <modules><module>5.5.1-proxy</module><module>grpc-driver</module></modules>

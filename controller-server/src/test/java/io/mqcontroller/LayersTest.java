@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The arrows between the packages: the daemon and the tool know the controller, never each other, and nothing goes round in a circle. */
+@Tag("extended")
 class LayersTest {
     private static final String CONTROLLER = "io.mqcontroller.controller.";
     private static final String[] PURE = {CONTROLLER + "state..", CONTROLLER + "decide.."};

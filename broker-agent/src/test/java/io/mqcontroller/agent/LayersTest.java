@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which packages may use which: the core uses values only, and no lower package uses a higher one. */
+@Tag("extended")
 class LayersTest {
     private static final String ROOT = "io.mqcontroller.agent.";
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -18,8 +18,10 @@ import io.mqcontroller.wire.client.FakeController;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class DrainCommandTest {
     private static final GroupName GROUP =
             GroupName.newBuilder().setCluster("C").setBrokerName("broker-a").build();

@@ -31,10 +31,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** verify, config, log and debug, against two controllers. */
+@Tag("extended")
 class InspectionCommandsTest {
     @TempDir
     Path folder;

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rolls one group on three hosts. A host counts as restarted once a directory has its name, so a second mkdir would fail. */
+@Tag("extended")
 class RollCommandTest {
     private static final long NOW_MS = 1_000_000;
 

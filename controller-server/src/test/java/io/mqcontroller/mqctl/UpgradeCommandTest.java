@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores and configurations of brokers that are stopped; running ones are asked by the integration tests. */
+@Tag("extended")
 class UpgradeCommandTest {
     private final CtlHarness ctl = new CtlHarness(request -> FakeController.status(StatusCode.OK, ""));
     private final BrokerStoreFiles log = new BrokerStoreFiles().messages(100, "order ");

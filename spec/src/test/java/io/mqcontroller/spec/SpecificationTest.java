@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TLC finds nothing wrong with the specifications, and what is wrong when one rule is broken. */
+@Tag("nightly")
 class SpecificationTest {
     /** Two run at a time, and the first violation is the same each time. */
     private static final String ONE_CORE = "1";
@@ -33,27 +34,23 @@ class SpecificationTest {
     }
 
     @Test
-    @Tag("extended")
     void holdsWithTheRecommendedSettings() throws IOException, InterruptedException {
         holds("MasterElection", "master-election-small-recommended", 40_000);
     }
 
     @Test
-    @Tag("nightly")
     void holdsWithTheRecommendedSettingsAndTwoMessages() throws IOException, InterruptedException {
         holds("MasterElection", "master-election-recommended", 135_000);
     }
 
     /** {@code -Dspec.large=MODEL} chooses a model with still larger bounds, which takes minutes or hours. */
     @Test
-    @Tag("nightly")
     void holdsWithLargeBounds() throws IOException, InterruptedException {
         String model = System.getProperty("spec.large", "raft-three-terms");
         String module = model.startsWith("raft") ? "Raft" : "MasterElection";
         holds(Tlc.check(Path.of(""), module, configuration(model), Tlc.ALL_CORES, MINUTES_FOR_LARGE), 1);
     }
 
-    @Tag("extended")
     @ParameterizedTest
     @CsvSource({
         "Raft, raft-from-figure-8,      CommitOldTermByCount,       LeaderCompleteness",

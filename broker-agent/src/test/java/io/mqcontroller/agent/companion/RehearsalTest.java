@@ -9,10 +9,12 @@ import io.mqcontroller.proto.controller.ClientFrame.KindCase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class RehearsalTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})

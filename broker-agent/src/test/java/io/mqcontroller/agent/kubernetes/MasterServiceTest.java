@@ -26,10 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the races that a real cluster rarely shows, against a mock that stores one EndpointSlice. */
+@Tag("extended")
 class MasterServiceTest implements AgentListener {
     private static final String EMPTY = "{\"metadata\": {\"resourceVersion\": \"0\"}, \"addressType\": \"IPv4\"}";
     private static final String SERVICE =

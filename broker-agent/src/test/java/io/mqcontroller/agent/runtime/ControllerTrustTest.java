@@ -25,11 +25,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker with the files of {@code mqctl cert} dials servers with various certificates, as its agent and its companion do. */
+@Tag("extended")
 class ControllerTrustTest {
     private static final String FILE_BEFORE = TlsSystemConfig.tlsConfigFile;
     private static final Map<String, CertifiedKey> SERVERS = new HashMap<>();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests a whole agent with controllers that are given by name; in a JVM of its own, for a file that it reads at its
  * start says where names lead.
  */
+@Tag("extended")
 class ControllersByNameTest {
     @TempDir
     Path folder;

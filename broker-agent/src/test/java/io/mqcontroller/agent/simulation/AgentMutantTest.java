@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.raft.simulation.SeedSearch;
 import io.mqcontroller.raft.simulation.invariant.InvariantViolation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the invariants find each mutant within 1,000 seeds: checkers that find nothing may be blind. */
+@Tag("extended")
 class AgentMutantTest {
     private static final int SEEDS = 1_000;
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * or through one, {@code -Dseed}, with all that is known about it.
  */
 class AgentSimulationTest {
+    private static final int FEW_SEEDS = 3;
     private static final int USUAL_SEEDS = 250;
     private static final int ENOUGH_TO_JUDGE = 100;
     private static final Map<Counter, Long> COUNTERS = new EnumMap<>(Counter.class);
@@ -31,8 +33,18 @@ class AgentSimulationTest {
     private static long steps;
     private static long virtualMs;
 
+    @ParameterizedTest(name = "seed {0} in each scenario")
+    @MethodSource("fewSeeds")
+    void staysSafeInEachScenario(long seed) {
+        Simulation.of(seed).run();
+        staysSafeUnderFrequentSwitchOvers(seed);
+        staysSafeWhenPromotionsFail(seed);
+        staysSafeOverAGroupsLifecycle(seed);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("extended")
     void staysSafeUnderFaultsAndTakesWritesAfterThem(long seed) {
         Simulation simulation = Simulation.of(seed);
         System.out.println(simulation.describe());
@@ -56,12 +68,14 @@ class AgentSimulationTest {
     /** As often as no operator asks; so a master is replaced again before it has taken a write. */
     @ParameterizedTest(name = "seed {0} with frequent switch-overs")
     @MethodSource("firstSeeds")
+    @Tag("extended")
     void staysSafeUnderFrequentSwitchOvers(long seed) {
         Simulation.of(seed, Scenario.SWITCHOVERS).run();
     }
 
     @ParameterizedTest(name = "seed {0} with failing promotions")
     @MethodSource("firstSeeds")
+    @Tag("extended")
     void staysSafeWhenPromotionsFail(long seed) {
         Simulation.of(seed, chance -> Plan.draw(chance).withPromotionsFailingEvery(chance.oneOf(1_000L, 4_000L)))
                 .run();
@@ -69,6 +83,7 @@ class AgentSimulationTest {
 
     @ParameterizedTest(name = "seed {0} with expiry, deletions and replaced stores")
     @MethodSource("firstSeeds")
+    @Tag("extended")
     void staysSafeOverAGroupsLifecycle(long seed) {
         Simulation.of(seed, Scenario.LIFECYCLE).run();
     }
@@ -91,6 +106,10 @@ class AgentSimulationTest {
     @Test
     void anHeirThatLosesPowerInTheHandOverIsNoAlarm() {
         staysSafeUnderFrequentSwitchOvers(6_100_283);
+    }
+
+    static LongStream fewSeeds() {
+        return seeds().limit(FEW_SEEDS);
     }
 
     /** A fifth of all. */
@@ -120,6 +139,7 @@ class AgentSimulationTest {
     }
 
     @Test
+    @Tag("extended")
     void sameSeedGivesTheSameRunInEachJvm() throws IOException, InterruptedException {
         if (LongProperty.SEED.isSet()) {
             return;

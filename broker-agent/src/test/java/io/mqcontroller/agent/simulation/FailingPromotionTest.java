@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a group of three brokers accepts writes again while a broker fails every switch to master. Time is virtual. */
+@Tag("extended")
 class FailingPromotionTest {
     private Simulation simulation;
     private SimBroker master;

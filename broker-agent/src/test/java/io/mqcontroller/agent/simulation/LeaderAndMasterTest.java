@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures how long a group is without a master when the leader of the controllers and the master fail at the same
  * moment, in virtual time: a new leader has to be elected, to hear of the slaves, and to learn that the master is gone.
  */
+@Tag("extended")
 class LeaderAndMasterTest {
     private static final int SEEDS = 20;
     private static final long ELECTION_TIMEOUT_MS = 1_000;

@@ -1,9 +1,11 @@
 package io.mqcontroller.agent.simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that all invariants hold in each kind of {@link LeaseRace}, and that the group recovers. {@code -Dseeds=N} runs more. */
+@Tag("extended")
 class LeaseRaceTest {
     @ParameterizedTest
     @EnumSource(LeaseRace.Kind.class)

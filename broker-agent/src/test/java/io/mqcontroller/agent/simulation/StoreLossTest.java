@@ -2,11 +2,13 @@ package io.mqcontroller.agent.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a group of three loses no acknowledged message, and recovers, when one replica is no clean candidate. */
+@Tag("extended")
 class StoreLossTest {
     @ParameterizedTest
     @EnumSource(StoreLosses.Kind.class)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.raft.simulation.Chance;
 import io.mqcontroller.raft.simulation.LongProperty;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,12 +14,21 @@ import org.junit.jupiter.params.provider.MethodSource;
  * there, or one, {@code -Dseed}.
  */
 class UpgradeSimulationTest {
+    private static final long FEW_SEEDS = 4;
     private static final long QUIET_SEEDS = 20;
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("extended")
     void nothingIsLostThatTheFirstMasterHad(long seed) {
         Simulation.of(seed, UpgradeSimulationTest::plan).run();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("fewSeeds")
+    void bothHoldWithAFewSeeds(long seed) {
+        nothingIsLostThatTheFirstMasterHad(seed);
+        theLongestLogWins(seed);
     }
 
     private static Plan plan(Chance chance) {
@@ -27,6 +37,7 @@ class UpgradeSimulationTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("firstSeeds")
+    @Tag("extended")
     void theLongestLogWins(long seed) {
         Simulation simulation = Simulation.of(seed, Plan.quiet(true, 300).with(new Upgrade(true, false)));
         // A broker without data does not wait for others: it may be the first of a new group.
@@ -41,6 +52,10 @@ class UpgradeSimulationTest {
                 .findFirst()
                 .orElseThrow();
         assertEquals(longest, master.logSize(), master.name);
+    }
+
+    static LongStream fewSeeds() {
+        return seeds().limit(FEW_SEEDS);
     }
 
     static LongStream firstSeeds() {

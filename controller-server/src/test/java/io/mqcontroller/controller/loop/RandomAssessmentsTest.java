@@ -30,10 +30,12 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks in random states of a group that each dry run of {@code mqctl} equals the real decision, and that all views agree. */
 @NullMarked
+@Tag("extended")
 class RandomAssessmentsTest {
     private static final int SEEDS = Math.max(40, Integer.getInteger("seeds", 0));
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random test of leases, with arbitrary operations, late and reordered heartbeats, and changing leaders: when a master
  * is recorded, no other can still acknowledge writes that it may lack.
  */
+@Tag("extended")
 class RandomLeasesTest {
     private static final int STEPS = 2_000;
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random test with arbitrary operations, and a Raft that stalls, refuses and changes leaders: C1 to C6 hold after each
  * record, a second copy reaches the same state, and a snapshot has all of it.
  */
+@Tag("extended")
 class RandomOperationsTest {
     private static final int STEPS = 2_500;
     private static final List<String> NAMES = List.of("g", "h");

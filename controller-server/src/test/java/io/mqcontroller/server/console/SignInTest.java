@@ -30,10 +30,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests signing in, and the protection of actions against other sites. */
+@Tag("extended")
 class SignInTest {
     private static final String REPLICA = "{\"cluster\":\"C\",\"name\":\"b\",\"broker\":2}";
     private static final String RIGHT = "{\"password\":\"correct horse\"}";

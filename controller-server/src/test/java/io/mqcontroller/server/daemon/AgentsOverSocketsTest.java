@@ -25,10 +25,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests raw agents with real controllers: leases, pushes, a change of leadership, a thousand agents. */
+@Tag("extended")
 class AgentsOverSocketsTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

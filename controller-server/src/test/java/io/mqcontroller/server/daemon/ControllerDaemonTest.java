@@ -28,10 +28,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests whole controllers with real sockets and disks in one JVM. */
+@Tag("extended")
 class ControllerDaemonTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

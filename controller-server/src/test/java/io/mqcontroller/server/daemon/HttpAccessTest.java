@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who sees what on the HTTP port where logins and TLS are demanded. */
+@Tag("extended")
 class HttpAccessTest {
     private static final String[] CLOSED = {
         "authenticationEnabled=force",

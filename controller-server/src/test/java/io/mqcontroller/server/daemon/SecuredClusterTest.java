@@ -53,12 +53,14 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two controllers start with the files of {@code mqctl security init}, so a leader proves that they accept each other. */
+@Tag("extended")
 class SecuredClusterTest {
     private static final int NO_PERMISSION = 16;
     private static final String REQUIRES = "the cluster requires TLS or credentials";

@@ -27,10 +27,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests controllers that require authentication, over restarts and changes of their users. */
+@Tag("extended")
 class SecuredDaemonsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String MEMBERS =

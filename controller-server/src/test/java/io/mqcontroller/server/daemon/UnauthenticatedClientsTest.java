@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link UnauthenticatedClientsProgram} with a heap of 64 MB. {@code -Dseed} and {@code -Drounds} vary it. */
+@Tag("extended")
 class UnauthenticatedClientsTest {
     @Test
     void messagesWithoutCredentialsChangeNothingRevealNothingAndFitIntoASmallHeap(@TempDir Path folder)

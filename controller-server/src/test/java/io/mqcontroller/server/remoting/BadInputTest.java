@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests each field of each request with missing, null and absurd values. The answer must name the field, and the controller
  * must not be called.
  */
+@Tag("extended")
 class BadInputTest {
     private static final String SET = "{\"syncStateSet\":[1,2],\"syncStateSetEpoch\":7}";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in the archive are for operators, who have neither the sources nor Maven. */
-@Tag("basic")
+@Tag("extended")
 class ArchivePagesIT {
     @TempDir
     Path folder;

@@ -2,13 +2,11 @@ package io.mqcontroller.it.lifecycle;
 
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the reference application on the stores that a lifecycle campaign leaves, and damages one of them. It has the options of {@link LifecycleCampaignIT}. */
 @NullMarked
-@Tag("nightly")
 class LifecycleApplicationIT {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("io.mqcontroller.it.lifecycle.LifecycleCampaignIT#seeds")

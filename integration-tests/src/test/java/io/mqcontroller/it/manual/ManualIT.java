@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the manual on secured clusters with the recommended settings, under the reference application. */
-@Tag("nightly")
 @Tag("network")
 @Tag("exclusive")
 class ManualIT {

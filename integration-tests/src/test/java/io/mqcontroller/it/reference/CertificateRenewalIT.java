@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Replaces the TLS files of a secured cluster under the reference application. */
 @NullMarked
-@Tag("nightly")
 @Tag("exclusive")
 class CertificateRenewalIT {
     private static final String SERVERS = "controller-n0 namesrv group-DefaultCluster-broker-a";

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Follows the drill of docs/zones.md, to the second site and back, in a secured cluster under the reference application. */
 @NullMarked
-@Tag("nightly")
 @Tag("network")
 @Tag("exclusive")
 class DisasterRecoveryIT {

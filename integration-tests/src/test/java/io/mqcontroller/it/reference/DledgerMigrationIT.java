@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Moves the reference application, with default timers, from three DLedger brokers to a secured group, by docs/groups.md. */
 @NullMarked
-@Tag("nightly")
 @Tag("exclusive")
 class DledgerMigrationIT {
     private static final String ADD = "add-a-group";

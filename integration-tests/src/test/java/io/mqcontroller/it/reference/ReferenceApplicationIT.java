@@ -19,23 +19,29 @@ import org.junit.jupiter.api.Test;
 @Tag("exclusive")
 class ReferenceApplicationIT {
     @Test
-    void aFailoverAndASwitchover() {
+    @Tag("extended")
+    void theCommonFaults() {
         judge(
                 "recommended settings",
                 ReferenceCluster.recommended(),
                 List.of(),
-                List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.SWITCHOVER, ReferenceEvent.NO_FAULT));
+                List.of(
+                        ReferenceEvent.MASTER_HANGS,
+                        ReferenceEvent.MASTER_KILLED,
+                        ReferenceEvent.MASTER_STOPPED,
+                        ReferenceEvent.SWITCHOVER,
+                        ReferenceEvent.SLAVE_HANGS,
+                        ReferenceEvent.CONTROLLERS_DOWN,
+                        ReferenceEvent.NO_FAULT));
     }
 
     @Test
-    @Tag("nightly")
     void everyEvent() {
         judge("recommended settings", ReferenceCluster.recommended(), List.of(), List.of(ReferenceEvent.values()));
     }
 
     /** With the default interval, the 15 checks of a transaction take eight minutes. */
     @Test
-    @Tag("nightly")
     void anOutageThatOutlastsTheTransactionChecks() {
         judge(
                 "transactions checked every second",
@@ -44,7 +50,7 @@ class ReferenceApplicationIT {
                 List.of(ReferenceEvent.BOTH_SLAVES_DOWN));
     }
 
-    /** No event strikes a controller, so one is enough, and leaves the cores to the brokers. */
+    /** No event strikes only some of the controllers, so one is enough, and leaves the cores to the brokers. */
     private static void judge(
             String title, TestCluster.Builder builder, List<String> clientOptions, List<ReferenceEvent> events) {
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder.controllers(1));

@@ -12,12 +12,10 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.delivery.Check;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restores the controllers of a secured cluster from one survivor, under the reference application. */
 @NullMarked
-@Tag("nightly")
 class SecuredRestoreIT {
     @Test
     void certificatesStayValidAndTheOldStoreIsRejected() {

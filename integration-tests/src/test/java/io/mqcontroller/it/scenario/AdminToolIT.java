@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -30,7 +29,6 @@ class AdminToolIT {
     }
 
     @Test
-    @Tag("nightly")
     void anOlderReleasePrintsTheSameToo() {
         compare("5.3.3");
     }

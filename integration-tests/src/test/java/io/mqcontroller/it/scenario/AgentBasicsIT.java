@@ -13,14 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fails over a group with agents and all-ack, with timeouts so long that only the companion can cause an election. The brokers'
  * {@code controllerAddr} lacks the leader, as after a controller was added or replaced.
  */
-@Tag("basic")
 @NullMarked
 class AgentBasicsIT extends ClusterScenario {
     AgentBasicsIT() {

@@ -81,7 +81,6 @@ class AgentFailoverIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     @Order(6)
     void masterThatDiesWhileTheControllersAreGoneIsReplacedWhenTheyAreBack() {
         GroupView before = cluster.awaitAllInSync();
@@ -135,7 +134,6 @@ class AgentFailoverIT extends ClusterScenario {
      * new epoch out, and the old master keeps what is nobody's.
      */
     @Test
-    @Tag("nightly")
     @Order(8)
     void whatOnlyTheDeadMasterHeldIsCutOffWhenItIsBack() {
         try (DirectLoad load = DirectLoad.start(cluster)) {

@@ -30,19 +30,16 @@ class AgentLeaseIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     void masterThatIsAskedToEndGivesItsRoleBackFirst() {
         AgentFailover.run(cluster, Fault.ENDED, "agents, lease", false);
     }
 
     @Test
-    @Tag("nightly")
     void plannedSwitchOverFailsNoSendAndLosesNothing() throws IOException {
         SwitchOver.run(cluster, "agents, lease");
     }
 
     @Test
-    @Tag("nightly")
     void plannedStopFailsNoSendOfAnOrdinaryProducer() {
         AgentFailover.endUnderAnOrdinaryProducer(cluster, "agents, lease");
     }

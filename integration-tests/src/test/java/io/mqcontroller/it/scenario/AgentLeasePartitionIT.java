@@ -8,7 +8,6 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.TwoSides;
 import io.mqcontroller.it.process.Host;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The master acknowledges what it alone has: only its lease keeps it from doing so beside its successor. */
@@ -25,14 +24,12 @@ class AgentLeasePartitionIT extends AgentPartition {
 
     /** The leader hears it for as long as its connection lasts, and answers in vain. */
     @Test
-    @Tag("nightly")
     void masterThatDoesNotHearTheControllersIsReplaced() {
         isReplaced("the controllers, but is heard", old -> controllerHosts()
                 .forEach(controller -> network.cutOneWay(controller, old.host())));
     }
 
     @Test
-    @Tag("nightly")
     void masterCutOffFromTheLeaderOfTheControllersIsReplaced() {
         isReplaced(
                 "the leader of the controllers",

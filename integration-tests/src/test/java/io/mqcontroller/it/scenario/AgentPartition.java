@@ -46,7 +46,6 @@ abstract class AgentPartition extends NetworkScenario {
     }
 
     @Test
-    @Tag("nightly")
     void masterCutOffFromTheControllersIsReplaced() {
         isReplaced("the controllers", old -> network.cut(old.host(), controllerHosts()));
     }

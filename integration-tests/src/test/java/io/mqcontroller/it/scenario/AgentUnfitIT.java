@@ -16,7 +16,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -52,7 +51,6 @@ class AgentUnfitIT extends NetworkScenario {
 
     /** First: what matters is said in its log, which has to begin here. */
     @Test
-    @Tag("nightly")
     @Order(1)
     void replicaWhoseTablesAreBehindIsMasterOnlyWhenNobodyElseCanBe() {
         Broker first = cluster.master();

@@ -9,12 +9,10 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** "From RocketMQ's controllers" of docs/upgrade.md and its rollback, by the letter: unmodified brokers go on meanwhile. */
-@Tag("nightly")
 class ApacheControllersIT extends UpgradeScenario {
     @ParameterizedTest
     @EnumSource(names = {"APACHE_DLEDGER", "APACHE_JRAFT"})

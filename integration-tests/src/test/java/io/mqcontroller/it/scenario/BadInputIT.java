@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames and requests that make no sense get an answer with a code or a closed connection, and hurt nobody else. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("basic")
+@Tag("extended")
 class BadInputIT {
     private Path folder;
     private ControllerCluster controllers;

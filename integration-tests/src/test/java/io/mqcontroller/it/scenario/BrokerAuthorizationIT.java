@@ -21,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a group whose brokers authenticate and authorize every request, those between agents too. */
@@ -102,7 +101,6 @@ class BrokerAuthorizationIT {
 
     /** As ACL 1.0 is usually set up: the brokers have no credentials, and their address is in the global allow-list. */
     @Test
-    @Tag("nightly")
     void theAllowListOfAcl1ServesTheBrokersAndNoClient() throws Exception {
         try (TestCluster cluster = TestCluster.of("acl-1")
                 .longTimeouts()

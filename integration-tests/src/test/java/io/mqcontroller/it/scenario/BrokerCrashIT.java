@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills new brokers as they begin to write one of their small files for the first time. They are master again after a restart. */
-@Tag("nightly")
 @Tag("strace")
 class BrokerCrashIT {
     private static final int KILLED = 128 + 9;

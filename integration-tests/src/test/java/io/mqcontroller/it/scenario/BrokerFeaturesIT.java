@@ -5,14 +5,12 @@ import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.process.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Features of RocketMQ's broker beside the agent: a planned switch-over, a killed master and its return.
  */
-@Tag("nightly")
 class BrokerFeaturesIT {
     /** A feature, and the keys that switch it on. */
     enum Feature {

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes broker metadata just before faults, in a secured group with the recommended settings. */
@@ -115,7 +114,6 @@ class BrokerMetadataIT {
     }
 
     @Test
-    @Tag("nightly")
     void offsetsReplicateAndASlaveTakesOverWhileThousandsOfTopicsAreDeleted() throws Exception {
         Broker master = cluster.master();
         List<String> many = IntStream.range(0, 20_000).mapToObj(i -> "many" + i).toList();

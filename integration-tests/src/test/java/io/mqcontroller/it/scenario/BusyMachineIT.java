@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A machine with twice the work that it bears keeps its masters: one group with the agent for each ack rule, under producers. */
-@Tag("nightly")
 @Tag("exclusive")
 class BusyMachineIT {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();

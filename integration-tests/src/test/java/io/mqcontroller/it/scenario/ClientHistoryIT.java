@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * they are told can have happened one call after another (C7), with nobody elected whom no client designated (C9).
  */
 @Tag("strace")
+@Tag("extended")
 class ClientHistoryIT {
     private static final long HISTORY_SECONDS = Long.getLong("it.historySeconds", 10);
     private static final int CALLS_BETWEEN = 200;

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Wall clocks jump and packets come late under brokers with the agent: neither causes an election, or loses a message. */
 @Tag("network")
-@Tag("nightly")
 @Tag("exclusive")
 class ClocksAndDelaysIT {
     /** Three seconds of sends: longer than a lease, or an election timeout. */

@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The table of RocketMQ's deployment document, a column a test: which brokers work with which name servers and controllers, and
  * whether their masters are replaced.
  */
-@Tag("nightly")
 class CompatibilityTableIT {
     private static final String OLD = "4.9.7";
     private static final String NEW = Checkout.NEWEST_RELEASE;

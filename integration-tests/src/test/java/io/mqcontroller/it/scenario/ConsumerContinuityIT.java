@@ -19,7 +19,6 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -103,7 +102,6 @@ class ConsumerContinuityIT extends ClusterScenario {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("nightly")
     void javaClientsContinueWithoutARouteRefresh(Change change) {
         Broker former = cluster.master();
         try (Workload workload = Workload.startOrdinary(cluster, Integer.MAX_VALUE);

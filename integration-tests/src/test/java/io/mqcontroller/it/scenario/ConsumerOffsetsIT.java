@@ -24,7 +24,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -113,7 +112,6 @@ class ConsumerOffsetsIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     @Order(4)
     void plannedStopRepeatsNothing() {
         Set<String> sent = send();

@@ -12,7 +12,6 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.load.Workload;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Controllers come and go; the group does not mind. */
@@ -22,7 +21,6 @@ class ControllerOutageIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     void lossOfAnyOneControllerIsHarmless() {
         GroupView before = cluster.awaitAllInSync();
         try (Workload workload = Workload.start(cluster)) {
@@ -39,7 +37,6 @@ class ControllerOutageIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     void lossOfTwoControllersStopsSwitchingAndNothingElse() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         ControllerNode leader = cluster.controllers().awaitLeader();

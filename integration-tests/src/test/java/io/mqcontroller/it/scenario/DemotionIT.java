@@ -46,7 +46,6 @@ class DemotionIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     void masterThatIsSwitchedUnderLoadLosesOnlyWhatItAcknowledgesBeforeItKnows() throws IOException {
         GroupView before = cluster.awaitAllInSync();
         long slave = before.inSync().stream()

@@ -30,6 +30,7 @@ class FailoverIT extends ClusterScenario {
 
     @Test
     @Order(1)
+    @Tag("extended")
     void brokersGetIdsOneIsMasterAndMessagesFlow() {
         GroupView view = cluster.awaitAllInSync();
         assertEquals(Set.of(1L, 2L), view.inSync());
@@ -55,19 +56,18 @@ class FailoverIT extends ClusterScenario {
 
     @Test
     @Order(2)
+    @Tag("extended")
     void killedMasterIsReplacedAndComesBackAsSlave() {
         BrokerFailover.run(cluster, Fault.KILLED, "three controllers", () -> {});
     }
 
     @Test
     @Order(3)
-    @Tag("nightly")
     void frozenMasterIsReplacedWhenItsHeartbeatIsDueAndStepsDown() {
         BrokerFailover.run(cluster, Fault.FROZEN, "three controllers", () -> {});
     }
 
     @Test
-    @Tag("nightly")
     @Order(4)
     void masterAndControllerLeaderKilledTogether() {
         ControllerNode leader = cluster.controllers().awaitLeader();
@@ -76,7 +76,6 @@ class FailoverIT extends ClusterScenario {
     }
 
     @Test
-    @Tag("nightly")
     @Order(5)
     void frozenSlaveLeavesTheSyncStateSetAndComesBack() {
         GroupView before = cluster.awaitAllInSync();

@@ -21,12 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Takes RocketMQ's gRPC clients through switchovers, a kill and a graceful stop. */
-@Tag("nightly")
 class GrpcClientsIT {
     /** RocketMQ's default, with which the proxies keep using the former master. */
     private static final int ROUTE_REFRESH_SECONDS = Integer.getInteger("it.routeRefreshSeconds", 20);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Takes gRPC consumers of each type of topic through role changes, with the recommended settings of brokers and proxy. */
 @NullMarked
-@Tag("nightly")
 @Tag("exclusive")
 class GrpcConsumersIT {
     private final GrpcCluster grpc = new GrpcCluster(

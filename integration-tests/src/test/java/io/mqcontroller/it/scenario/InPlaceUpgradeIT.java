@@ -17,12 +17,12 @@ class InPlaceUpgradeIT extends UpgradeScenario {
     private Traffic traffic;
 
     @Test
+    @Tag("extended")
     void aPairGetsControllersAndGivesThemUp() {
         migrateAndRollBack(Checkout.NEWEST_RELEASE);
     }
 
     @Test
-    @Tag("nightly")
     void aPairOfRocketMq4GetsControllersAndGivesThemUp() {
         migrateAndRollBack("4.9.7");
     }

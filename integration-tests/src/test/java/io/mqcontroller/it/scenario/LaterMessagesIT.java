@@ -9,11 +9,9 @@ import io.mqcontroller.it.delivery.MessageKind;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a master has acknowledged, and has to write once more later on, is consumed whatever happens to that master meanwhile. */
-@Tag("nightly")
 class LaterMessagesIT extends NetworkScenario {
     /** Longer than a lease, and than RocketMQ tries to write a message that is due. */
     private static final long FENCED_S = 10;

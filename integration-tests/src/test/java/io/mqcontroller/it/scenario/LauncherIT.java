@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/mqcontroller} as operators use it, from the checkout and from the archive. */
-@Tag("basic")
+@Tag("extended")
 class LauncherIT {
     private static final long STOP_WITHIN_S = 5;
     private static final Map<String, String> SMALL = Map.of("JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
@@ -310,7 +310,7 @@ class LauncherIT {
         try (Stream<Path> files = Files.list(Checkout.root().resolve("archive/target"))) {
             archive = files.filter(file -> file.getFileName().toString().matches("mqcontroller-.*\\.tar\\.gz"))
                     .findFirst()
-                    .orElseThrow(() -> new AssertionError("the build made no archive: run 'mvn verify'"));
+                    .orElseThrow(() -> new AssertionError("the build made no archive: add -Pextended"));
         }
         assertEquals(
                 0,

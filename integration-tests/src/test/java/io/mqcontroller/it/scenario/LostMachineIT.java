@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unplugs the master's machine under the reference application, with the recommended settings and a virtual IP. */
 @NullMarked
-@Tag("nightly")
 @Tag("exclusive")
 class LostMachineIT extends NetworkScenario {
     LostMachineIT() {

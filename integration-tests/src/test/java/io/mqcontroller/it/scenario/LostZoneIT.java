@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Partitions the zone of the master, the leader and a name server from two others, in a secured cluster under the reference application. */
 @NullMarked
-@Tag("nightly")
 @Tag("network")
 @Tag("exclusive")
 class LostZoneIT {

@@ -57,7 +57,6 @@ class MasterAddressIT extends NetworkScenario {
     }
 
     @Test
-    @Tag("nightly")
     void aFrozenMasterIsNotMissed() {
         GroupView before = cluster.awaitAllInSync();
         Broker old = cluster.master();

@@ -9,7 +9,6 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.process.Checkout;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Brokers with and without the agent in one group, and a group that moves from the one kind to the other and back. */
@@ -27,7 +26,6 @@ class MixedGroupIT {
     }
 
     @Test
-    @Tag("nightly")
     void aGroupMovesToTheAgentAndBackBrokerByBrokerWithoutLosingAnything() {
         try (TestCluster cluster = mixed(Checkout.NEWEST_RELEASE, 0);
                 Workload workload = Workload.start(cluster)) {

@@ -2,7 +2,6 @@ package io.mqcontroller.it.scenario;
 
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Brokers of older releases, from registration to failover. */
@@ -22,7 +21,6 @@ class OlderBrokersIT {
 
     /** The oldest line of releases that the agent runs in. */
     @Test
-    @Tag("nightly")
     void agentsFailOver() {
         try (TestCluster cluster = TestCluster.of("agents-5.3.3")
                 .longTimeouts()

@@ -9,11 +9,9 @@ import io.mqcontroller.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** RocketMQ's proxy in the process of a broker. */
-@Tag("nightly")
 class ProxyIT {
     @Test
     void clientsOfTheProxyFollowTheMaster() throws IOException {

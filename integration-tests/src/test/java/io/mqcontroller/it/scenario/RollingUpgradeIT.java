@@ -21,11 +21,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** "Upgrade the brokers" of docs/maintenance.md, command by command: three groups on two machines, under an ordinary producer. */
-@Tag("nightly")
 class RollingUpgradeIT {
     private static final List<String> GROUPS = List.of(TestCluster.GROUP, "broker-b", "broker-c");
     private static final List<String> MACHINES = List.of("127.0.0.1", "127.0.0.2");

@@ -16,14 +16,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Upgrades an older build that enforces authentication, node by node and under load. The Raft term changes only when the leader is
  * stopped, and the master only at the one switchover that the test asks for. {@code .ci/nightly} provides the older build.
  */
-@Tag("nightly")
 class SecuredUpgradeIT {
     private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
     private static final Pattern TERM = Pattern.compile("\"term\" : (\\d+)");

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker without which its group has gone on tells consumers nothing by which they would go back. */
@@ -101,7 +100,6 @@ class StaleBrokerIT {
     }
 
     @Test
-    @Tag("nightly")
     void aSlaveThatHasLeftTheSyncStateSet() throws IOException {
         // A new master rewinds an offset that lies beyond the end of its queue.
         try (WireClient producer = new WireClient(master.address(), cluster.groupName(), "producer", TOPIC)) {

@@ -12,12 +12,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that an orderly consumer of a static topic continues at the next master. */
 @NullMarked
-@Tag("nightly")
 class StaticTopicIT {
     private static final String TOPIC = "static";
     private static final int COUNT = 20;

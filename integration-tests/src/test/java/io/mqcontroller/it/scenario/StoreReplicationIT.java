@@ -36,7 +36,7 @@ class StoreReplicationIT {
             "--config=junit.jupiter.execution.parallel.config.fixed.parallelism=8");
 
     @Test
-    @Tag("basic")
+    @Tag("extended")
     void storesOfTheNewestRelease(@TempDir Path folder) {
         run(Checkout.NEWEST_RELEASE, folder);
     }

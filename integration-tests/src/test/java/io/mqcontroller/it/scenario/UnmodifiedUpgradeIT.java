@@ -13,7 +13,6 @@ import io.mqcontroller.it.operator.OperatorCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
  */
 class UnmodifiedUpgradeIT extends PairUpgrade {
     @Test
-    @Tag("nightly")
     void replicaWithMessagesThatTheMasterLacksStaysOutAndSaysWhyUntilItCopiesEverything() throws IOException {
         leavePairWhoseSlaveLacksTheLastMessages();
         controllers.startAll();

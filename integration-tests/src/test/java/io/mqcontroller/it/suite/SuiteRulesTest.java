@@ -1,38 +1,72 @@
 package io.mqcontroller.it.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.process.Checkout;
-import io.mqcontroller.it.suite.SuiteRules.Source;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SuiteRulesTest {
-    @Test
-    void everyTestBelongsToASuite() throws IOException {
-        List<Source> sources = testSources(Checkout.root());
+    private final List<TestClass> classes = TestClass.findIn(Checkout.root());
+    private final Durations durations =
+            Durations.parse(Files.readAllLines(Checkout.root().resolve(Durations.FILE)));
 
-        assertTrue(sources.stream().anyMatch(source -> source.className().equals("SimulationTest")));
-        assertEquals(List.of(), SuiteRules.violations(sources));
+    SuiteRulesTest() throws IOException {}
+
+    @Test
+    void everyTestBelongsToASuite() {
+        assertTrue(classes.stream().anyMatch(test -> test.name().equals("raft.simulation.SimulationTest")));
+        assertEquals(List.of(), SuiteRules.violations(classes));
     }
 
-    /** In the order of {@code pom.xml}: the default suite, the extended one and the nightly one. */
+    @Test
+    void everySlowClassIsRecordedAndEverySuiteIsWithinItsBudget() {
+        assertEquals(List.of(), new BudgetRules(classes).violations(durations), Durations.FILE);
+    }
+
+    /** In the order of {@link Suite}, which must agree with them. */
     @Test
     void theTagExpressionsOfTheSuitesLeaveNoGapAndDoNotOverlap() throws IOException {
         assertEquals(List.of("!extended & !nightly", "extended & !nightly", "nightly"), expressions("test.tags"));
-        assertEquals(List.of("basic & !nightly", "!basic & !nightly", "nightly"), expressions("it.tags"));
+        assertEquals(List.of("basic", "extended & !basic", "!extended & !basic"), expressions("it.tags"));
+    }
+
+    @Test
+    void everyKnownFaultNamesATestThatASuiteRuns() throws IOException {
+        try (Stream<Path> files = Files.list(Checkout.root().resolve("integration-tests/src/test/known-faults"))) {
+            List<Path> patches = files.toList();
+            assertFalse(patches.isEmpty());
+            for (Path patch : patches) {
+                assertTrue(SuiteRules.nameATest(Files.readAllLines(patch).get(1), classes), patch::toString);
+            }
+        }
+        assertFalse(SuiteRules.nameATest("-Dit.test=RemovedIT", classes));
+        assertFalse(SuiteRules.nameATest("-Dit.test=FailoverIT#removed", classes));
+    }
+
+    @Test
+    void contributorsAreToldWhenToRunEachShard() throws IOException {
+        String page = Files.readString(Checkout.root().resolve("CONTRIBUTING.md"));
+
+        List<String> missing = durations.sections().stream()
+                .filter(section -> section.suite() == Suite.NIGHTLY)
+                .map(section -> section.name().replaceFirst("-[\\d.]+$", "-*"))
+                .filter(shard -> !page.contains("`" + shard + "`"))
+                .toList();
+
+        assertEquals(List.of(), missing);
     }
 
     @ParameterizedTest
@@ -48,9 +82,11 @@ class SuiteRulesTest {
     })
     void aTestThatWouldDropOutIsNamed(String module, String name, String line, String expected) {
         Path directory = Path.of(module, "src/test/java");
-        List<String> violations = SuiteRules.violations(List.of(
-                new Source(directory.resolve("Base.java"), "abstract class Base {\n    @Test\n    " + line + "\n}\n"),
-                new Source(directory.resolve(name + ".java"), "class " + name + " extends Base {}\n")));
+        List<String> violations = SuiteRules.violations(TestClass.findIn(Map.of(
+                directory.resolve("Base.java"),
+                "package a;\n\nabstract class Base {\n    @Test\n    " + line + "\n}\n",
+                directory.resolve(name + ".java"),
+                "package a;\n\nclass " + name + " extends Base {}\n")));
 
         assertEquals(1, violations.size(), violations::toString);
         assertTrue(violations.get(0).contains(name) && violations.get(0).contains(expected), violations::toString);
@@ -63,26 +99,5 @@ class SuiteRulesTest {
                 .map(match -> match.group(1).replace("&amp;", "&"))
                 .limit(3)
                 .toList();
-    }
-
-    private static List<Source> testSources(Path root) throws IOException {
-        List<Source> sources = new ArrayList<>();
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return Set.of("target", "node_modules", ".git").contains(String.valueOf(directory.getFileName()))
-                        ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                if (file.toString().matches(".*/src/test/.*\\.java")) {
-                    sources.add(new Source(root.relativize(file), Files.readString(file)));
-                }
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return sources;
     }
 }

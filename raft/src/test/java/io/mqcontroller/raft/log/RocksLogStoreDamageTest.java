@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Options;
@@ -37,6 +38,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** Damages the files of a store: which damage must be refused at the next start, and which must not. */
+@Tag("extended")
 class RocksLogStoreDamageTest {
     private static final StoreOwner OWNER = new StoreOwner("cluster-a", new NodeId("n0"));
 

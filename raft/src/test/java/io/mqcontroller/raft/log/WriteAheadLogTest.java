@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests on a log that RocksDB wrote: two blocks, of which the second begins within a batch and holds some more. */
+@Tag("extended")
 class WriteAheadLogTest {
     private static final int SECTOR_BYTES = 512;
 

@@ -23,10 +23,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members with real threads, sockets and stores. */
+@Tag("extended")
 class RaftNodeTest {
     private static final long PATIENCE_S = TestCluster.PATIENCE.toSeconds();
     private static final long NO_SNAPSHOTS = 1_000_000;

@@ -7,10 +7,12 @@ import io.mqcontroller.raft.core.Rejection;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A state machine that is behind stops proposals and entries, which would give it more to do, and nothing else. */
+@Tag("extended")
 class StateMachineBehindTest {
     private static final int PROPOSALS = 20;
 

@@ -37,6 +37,7 @@ class CrashAtEachSyncTest {
 
     /** An odd step alternates between the two moments. */
     @Test
+    @Tag("extended")
     void survivesAPowerCutAtASampleOfSyncs() {
         cutPowerEvery(13);
     }

@@ -31,6 +31,7 @@ class HistoryMutantTest {
     @EnumSource(
             value = Mutant.class,
             names = {"DUPLICATES_APPLIED", "LEADER_APPLIES_UNCOMMITTED"})
+    @Tag("extended")
     void isFoundByWhatClientsSee(Mutant mutant) {
         assertTrue(
                 SeedSearch.find(mutant, SEEDS, seed -> isSeenByClients(mutant, seed))

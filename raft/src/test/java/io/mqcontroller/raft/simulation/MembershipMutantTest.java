@@ -7,10 +7,12 @@ import io.mqcontroller.raft.simulation.invariant.InvariantViolation;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the invariants find each mutant of members, lost disks and leases within 2,000 seeds. */
+@Tag("extended")
 class MembershipMutantTest {
     private static final long SEEDS = 2_000;
 

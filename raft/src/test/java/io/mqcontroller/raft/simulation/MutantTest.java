@@ -3,6 +3,7 @@ package io.mqcontroller.raft.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that the invariants find each mutant within 2,000 seeds, mostly in the first few: checkers that find nothing
  * may be blind.
  */
+@Tag("extended")
 class MutantTest {
     private static final long SEEDS = 2_000;
 

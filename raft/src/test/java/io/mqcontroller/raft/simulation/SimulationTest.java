@@ -12,27 +12,33 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the cluster through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (200) from there, after those that
- * once found a bug; or through one, {@code -Dseed}, with all that is known about it.
+ * Runs the cluster through the seeds that once found a bug, and through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (200)
+ * from there; or through one, {@code -Dseed}, with all that is known about it.
  */
 class SimulationTest {
+    private static final int FEW_SEEDS = 8;
     private static final int ENOUGH_TO_JUDGE = 100;
+
+    @Test
+    void staysSafeWithTheRegressionSeedsAndAFewMore() {
+        if (!LongProperty.SEED.isSet()) {
+            run(LongStream.concat(foundSeeds(), seeds().limit(FEW_SEEDS)));
+        }
+    }
 
     /** A simulation in which nothing goes wrong proves nothing, so each kind of fault must have happened. */
     @Test
+    @Tag("extended")
     void staysSafeUnderFaultsAndRecoversAfterThem() {
         if (LongProperty.SEED.isSet()) {
             runOne(LongProperty.SEED.orElse(0));
             return;
         }
-        SeedRuns runs = SeedRuns.of(seeds());
-        System.out.println("simulated " + runs.summary());
-        runs.failures().forEach(failure -> {
-            throw failure;
-        });
+        SeedRuns runs = run(seeds());
         if (runs.runs() >= ENOUGH_TO_JUDGE) {
             // There nothing is required any more, so a mistake that leads there would go unseen.
             assertTrue(
@@ -46,6 +52,15 @@ class SimulationTest {
                 assertTrue(count >= least, counter + " hardly ever: " + runs.counters());
             }
         }
+    }
+
+    private static SeedRuns run(LongStream seeds) {
+        SeedRuns runs = SeedRuns.of(seeds);
+        System.out.println("simulated " + runs.summary());
+        runs.failures().forEach(failure -> {
+            throw failure;
+        });
+        return runs;
     }
 
     private static void runOne(long seed) {
@@ -62,7 +77,7 @@ class SimulationTest {
     private static LongStream seeds() {
         long first = LongProperty.FIRST_SEED.orElse(1);
         long count = LongProperty.SEEDS.orElse(200);
-        return LongStream.concat(foundSeeds(), LongStream.range(first, first + count));
+        return LongStream.range(first, first + count);
     }
 
     /** One seed a line; what follows a # is for people. */
@@ -84,6 +99,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("extended")
     void sameSeedGivesTheSameRunInEachJvm() throws IOException, InterruptedException {
         if (LongProperty.SEED.isSet()) {
             return;

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader whose disk takes an election timeout for each write hands leadership on, and does not get it back. */
+@Tag("extended")
 class SlowLeaderTest {
     private static final int SEEDS = 40;
     /** So many election timeouts, 10 s in production. */

@@ -20,12 +20,14 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the table against the release that the agent is compiled with, and against changes of it. */
+@Tag("extended")
 class CompatibilityCheckTest {
     private static final RocketMqRelease RELEASE = RocketMqRelease.OLDEST_SUPPORTED;
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests {@link CommonPrefix} on logs of messages of random sizes in files of 100,000 bytes, which part at a random
  * message.
  */
+@Tag("extended")
 class CommonPrefixTest {
     private static final long FILE = 100_000;
 

@@ -143,6 +143,9 @@ class AgentUnfitIT extends NetworkScenario {
 
     /** It may be in the SyncStateSet before it has the master's tables, and can't be elected until then. */
     private void makeOddMaster() throws IOException {
+        if (cluster.master() == odd) {
+            return;
+        }
         long id = odd.id().orElseThrow();
         try (ControllerClient operator = cluster.controllers().connectToLeader()) {
             cluster.await(

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random test with arbitrary operations, and a Raft that stalls, refuses and changes leaders: C1 to C6 hold after each
  * record, a second copy reaches the same state, and a snapshot has all of it.
  */
-@Tag("extended")
+@Tag("nightly")
 class RandomOperationsTest {
     private static final int STEPS = 2_500;
     private static final List<String> NAMES = List.of("g", "h");

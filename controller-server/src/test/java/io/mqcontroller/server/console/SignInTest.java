@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests signing in, and the protection of actions against other sites. */
-@Tag("extended")
+@Tag("nightly")
 class SignInTest {
     private static final String REPLICA = "{\"cluster\":\"C\",\"name\":\"b\",\"broker\":2}";
     private static final String RIGHT = "{\"password\":\"correct horse\"}";

@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("network")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("extended")
 class ControllerDiskIT {
     private static final int DISK_MEGABYTES = 192;
     private static final int RESERVE_MEGABYTES = 16;

@@ -12,6 +12,7 @@ import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
+import io.mqcontroller.agent.rocketmq.fencing.OwnWrites;
 import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
 import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
@@ -55,6 +56,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
@@ -112,6 +114,7 @@ final class AgentAssembly {
     AgentAssembly(
             BrokerController broker,
             Supplier<String> ownAddress,
+            Consumer<Boolean> toggleServices,
             ControllerAccess login,
             BrokerAdmission admission,
             BrokerSettings settings,
@@ -124,7 +127,7 @@ final class AgentAssembly {
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         config = AgentConfig.of(host(), settings.properties());
         positions = new ServicePositions(broker, store);
-        services = new MasterServices(broker, writes, positions);
+        services = new MasterServices(broker, toggleServices, writes, positions);
         virtualIp = new VirtualIp(broker, ownAddress, config, permit);
         SyncedCopies files = new SyncedCopies(StoreFiles.of(settings.properties()));
         smallFiles = new SmallFileSync(files, housekeeping);
@@ -275,6 +278,10 @@ final class AgentAssembly {
         return roles;
     }
 
+    boolean runsMasterServices() {
+        return services.areRunning();
+    }
+
     VirtualIp virtualIp() {
         return virtualIp;
     }
@@ -294,10 +301,16 @@ final class AgentAssembly {
     }
 
     List<PutMessageHook> putMessageHooks() {
-        // The topic first: a sync must not come between the check of the permit and the append.
+        PermitHook permitted = new PermitHook(writes, health);
         return List.of(
+                new OwnWrites(
+                        StoreInternals.innermost(broker.getMessageStore()),
+                        writes,
+                        permitted::mayAppend,
+                        services::areRunning),
+                // The topic first: a sync must not come between the check of the permit and the append.
                 tables.topicHook(),
-                new PermitHook(writes, health, services::areRunning),
+                permitted,
                 new SentBackHook(writes),
                 new MinimumHook(writes, replication::commitRule),
                 admission.bornHosts());

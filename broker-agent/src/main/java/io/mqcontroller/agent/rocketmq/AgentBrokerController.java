@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.probes.BrokerCondition;
+import io.mqcontroller.agent.rocketmq.admission.TransactionCheckSender;
 import io.mqcontroller.agent.rocketmq.compat.BulkFlushWheel;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.net.Broker2Client;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
@@ -63,7 +65,14 @@ final class AgentBrokerController extends BrokerController {
             return false;
         }
         Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
-        parts = new AgentAssembly(this, super::getBrokerAddr, login, admission, settings, setAsideAtStart);
+        parts = new AgentAssembly(
+                this,
+                super::getBrokerAddr,
+                super::changeSpecialServiceStatus,
+                login,
+                admission,
+                settings,
+                setAsideAtStart);
         return true;
     }
 
@@ -107,6 +116,21 @@ final class AgentBrokerController extends BrokerController {
         if (onDemand) {
             TlsOnDemand.serve(mode, getRemotingServer(), getFastRemotingServer());
         }
+    }
+
+    /** Only the role switch starts and stops a master's services. RocketMQ also does so on a slave that acts as master. */
+    @Override
+    public void changeSpecialServiceStatus(boolean start) {}
+
+    /** Sends the writes of a master's services to its own store, also while its role changes. RocketMQ would reject or divert them. */
+    @Override
+    public BrokerController peekMasterBroker() {
+        return parts != null && parts.runsMasterServices() ? this : super.peekMasterBroker();
+    }
+
+    @Override
+    public Broker2Client getBroker2Client() {
+        return new TransactionCheckSender(this);
     }
 
     @Override

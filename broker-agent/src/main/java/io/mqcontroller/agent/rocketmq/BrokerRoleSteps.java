@@ -26,14 +26,10 @@ record BrokerRoleSteps(
         ConfirmedHaService replication,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
-    /** How long the broker's own writes may take to end: they are not counted, but no new ones begin. */
-    private static final long OWN_WRITES_END_WITHIN_MS = 30;
-
     @Override
-    public void stopWriting() throws InterruptedException {
+    public void stopWriting() {
         services.stop();
         writes.awaitNoneOrThrow();
-        Thread.sleep(OWN_WRITES_END_WITHIN_MS);
         consumers.onDemotion();
     }
 

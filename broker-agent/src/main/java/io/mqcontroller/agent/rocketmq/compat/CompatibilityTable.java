@@ -145,6 +145,8 @@ public final class CompatibilityTable {
         TIMER_SCHEDULED_POSITION(TIMER, "commitQueueOffset", "J"),
         TIMER_UNSCHEDULED(TIMER, "enqueuePutQueue", "Ljava/util/concurrent/BlockingQueue;"),
         REVIVAL_POSITION("broker/processor/PopReviveService", "reviveOffset", "J"),
+        REVIVALS_IN_PROGRESS(
+                "broker/processor/PopReviveService", "inflightReviveRequestMap", "Ljava/util/NavigableMap;"),
         BUFFERS_POPS(POP_BUFFER, "serving", "Z"),
         POPPED(POP_BUFFER, "buffer", CONCURRENT_MAP),
         POPPED_OFFSETS(POP_BUFFER, "commitOffsets", CONCURRENT_MAP),
@@ -252,7 +254,8 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + BROKER,
                             "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
-                            "setRequestPipeline getPutMessageFutureExecutor",
+                            "setRequestPipeline getPutMessageFutureExecutor changeSpecialServiceStatus",
+                            "peekMasterBroker getBroker2Client",
                             "registerProcessor getBrokerAddr doRegisterBrokerAll start startServiceWithoutCondition",
                             "shutdown shutdownBasicService"),
                     overrides(
@@ -307,9 +310,14 @@ public final class CompatibilityTable {
             .flatMap(overrides -> overrides)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** The services that the write permit recognises by their stack frames must still make these calls themselves. */
+    /** The services that {@code OwnWrites} recognises by their stack frames must still make these calls themselves. */
     static final List<Requirement> STACK_FRAMES = List.of(
             mentions(TIMER, "the call of", "putMessage"),
+            mentions(
+                    "broker/schedule/ScheduleMessageService$DeliverDelayedMessageTimerTask",
+                    "the call of",
+                    "asyncPutMessage"),
+            mentions(POP_BUFFER, "the call of", "putMessageToSpecificQueue"),
             mentions("broker/transaction/queue/TransactionalOpBatchService", "the call of", "batchSendOpMessage"),
             mentions("broker/processor/PopReviveService", "the call of", "putMessageToSpecificQueue"),
             mentions(

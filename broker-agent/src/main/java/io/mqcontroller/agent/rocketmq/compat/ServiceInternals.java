@@ -50,6 +50,8 @@ public final class ServiceInternals {
     /** The service continues at the higher of its own position and its consumer offset, and only the offset is replicated. */
     public static void forgetPosition(PopReviveService revival) {
         set(Hidden.REVIVAL_POSITION, revival, -1L);
+        // A revival that the last demotion interrupted never ends, and would delay the others by 30 s.
+        ((Map<?, ?>) get(Hidden.REVIVALS_IN_PROGRESS, revival)).clear();
     }
 
     /** Makes the service store all that it has buffered. It buffers again afterwards. */

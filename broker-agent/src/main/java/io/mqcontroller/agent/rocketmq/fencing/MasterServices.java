@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
@@ -22,12 +23,16 @@ public final class MasterServices {
     private static final long POLL_NANOS = 1_000_000;
 
     private final BrokerController broker;
+    private final Consumer<Boolean> toggle;
     private final WritesInProgress writes;
     private final ServicePositions positions;
     private volatile boolean running;
     private volatile boolean closed;
 
-    public MasterServices(BrokerController broker, WritesInProgress writes, ServicePositions positions) {
+    /** @param toggle starts or stops RocketMQ's services */
+    public MasterServices(
+            BrokerController broker, Consumer<Boolean> toggle, WritesInProgress writes, ServicePositions positions) {
+        this.toggle = toggle;
         this.broker = broker;
         this.writes = writes;
         this.positions = positions;
@@ -46,7 +51,7 @@ public final class MasterServices {
     }
 
     public void start() {
-        broker.changeSpecialServiceStatus(true);
+        toggle.accept(true);
         // On a slave this thread sleeps for 5 s and then forgets what was popped, even if it is master by then.
         broker.getPopMessageProcessor().getPopBufferMergeService().wakeup();
     }
@@ -88,7 +93,7 @@ public final class MasterServices {
     /** Returns when their threads have ended. */
     public void stop() {
         abandonWrites();
-        broker.changeSpecialServiceStatus(false);
+        toggle.accept(false);
     }
 
     /**
@@ -109,7 +114,7 @@ public final class MasterServices {
         }
     }
 
-    /** Fails the writes that wait in {@link PermitHook}, once their services no longer note any progress. */
+    /** Fails the writes that wait in {@link OwnWrites}, once their services no longer note any progress. */
     private void abandonWrites() {
         if (!running) {
             return;

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.spi.WritePermit;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Counts the writes between the check of the permit and the append. A thread that has passed the check may be held up
@@ -37,6 +38,16 @@ public final class WritesInProgress {
     public void end() {
         begunHere.remove();
         running.decrementAndGet();
+    }
+
+    /** Counts a write of the broker itself. The append must check the permit. */
+    <T> T counting(Supplier<T> append) {
+        running.incrementAndGet();
+        try {
+            return append.get();
+        } finally {
+            running.decrementAndGet();
+        }
     }
 
     /** Whether this thread is storing what a client has sent. */

@@ -67,8 +67,7 @@ final class DurableTopics implements PutMessageHook {
             try {
                 sync(topic);
             } catch (IOException e) {
-                // Some of RocketMQ's services drop a rejected message. The write permit handles a failed disk, and
-                // makes them wait.
+                // The write permit handles a failed disk.
                 LOG.warn("agent: topic {} could not be synced: {}", topic, e.toString());
             }
         }

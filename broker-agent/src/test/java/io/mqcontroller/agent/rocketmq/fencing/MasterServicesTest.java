@@ -13,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -43,8 +44,13 @@ class MasterServicesTest extends StoreScenario {
         createTransactionService.setAccessible(true);
         createTransactionService.invoke(broker);
         TransactionThreads.replaceIn(broker);
-        services = new MasterServices(broker, writes, new ServicePositions(broker, store));
-        store.getPutMessageHookList().add(new PermitHook(writes, StoreHealth.of(store), services::areRunning));
+        services = new MasterServices(
+                broker, broker::changeSpecialServiceStatus, writes, new ServicePositions(broker, store));
+        PermitHook permitted = new PermitHook(writes, StoreHealth.of(store));
+        store.getPutMessageHookList()
+                .addAll(
+                        0,
+                        List.of(new OwnWrites(store, writes, permitted::mayAppend, services::areRunning), permitted));
         services.prepare();
         permit.grantWithoutEnd(1);
     }

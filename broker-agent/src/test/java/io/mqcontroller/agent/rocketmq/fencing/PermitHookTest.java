@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.spi.WritePermit;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("stores")
 class PermitHookTest extends StoreScenario {
     private final WritePermit permit = new WritePermit();
+    private final WritesInProgress writes = new WritesInProgress(permit);
 
     @Test
     void theTimerAloneWaitsForThePermit() throws Exception {
@@ -37,7 +39,7 @@ class PermitHookTest extends StoreScenario {
     void itFailsWhenTheRoleIsGone() throws Exception {
         StoreReplica master = fencedMaster(() -> false);
 
-        assertThrows(PermitHook.RoleLostError.class, () -> deliver(master.store()));
+        assertThrows(OwnWrites.RoleLostError.class, () -> deliver(master.store()));
         assertEquals(0, master.ranges().end());
     }
 
@@ -47,7 +49,6 @@ class PermitHookTest extends StoreScenario {
         master.store().getMessageStoreConfig().setMinInSyncReplicas(2);
         master.store().getMessageStoreConfig().setAllAckInSyncStateSet(true);
         master.store().getMessageStoreConfig().setSlaveTimeout(1);
-        WritesInProgress writes = new WritesInProgress(permit);
         master.store().getPutMessageHookList().add(new MinimumHook(writes, ((ConfirmedHaService)
                 master.store().getHaService())::commitRule));
         permit.grantWithoutEnd(1);
@@ -61,9 +62,12 @@ class PermitHookTest extends StoreScenario {
     private StoreReplica fencedMaster(BooleanSupplier servicesRun) throws Exception {
         StoreReplica master = new StoreReplica(folder, 1, replicas).open();
         master.lead(1, Set.of(1L));
+        PermitHook permitted = new PermitHook(writes, StoreHealth.of(master.store()));
         master.store()
                 .getPutMessageHookList()
-                .add(new PermitHook(new WritesInProgress(permit), StoreHealth.of(master.store()), servicesRun));
+                .addAll(
+                        0,
+                        List.of(new OwnWrites(master.store(), writes, permitted::mayAppend, servicesRun), permitted));
         return master;
     }
 

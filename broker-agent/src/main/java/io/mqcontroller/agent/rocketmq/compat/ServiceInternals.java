@@ -38,6 +38,11 @@ public final class ServiceInternals {
         return (long) get(Hidden.TIMER_WRITE_TIME, timer);
     }
 
+    /** How far ahead the wheel schedules a message directly. */
+    public static long windowMs(TimerMessageStore timer) {
+        return (long) (int) get(Hidden.TIMER_WINDOW, timer) * timer.getPrecisionMs();
+    }
+
     public static void setPosition(TimerMessageStore timer, long queueOffset) {
         set(Hidden.TIMER_READ_POSITION, timer, queueOffset);
         set(Hidden.TIMER_SCHEDULED_POSITION, timer, queueOffset);

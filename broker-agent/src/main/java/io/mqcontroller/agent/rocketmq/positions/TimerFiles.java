@@ -5,14 +5,18 @@ import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.timer.Slot;
 import org.apache.rocketmq.store.timer.TimerLog;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerRequest;
 import org.apache.rocketmq.store.timer.TimerWheel;
 
 /**
@@ -107,6 +111,45 @@ final class TimerFiles {
     boolean continuesChain(Entry entry) {
         long newest = wheel.getSlot(entry.dueMs()).lastPos;
         return newest < 0 ? entry.previous() < begin() : entry.previous() == newest;
+    }
+
+    /** Appends an entry as RocketMQ does, but for a given slot. Only the thread that schedules may call this. */
+    void schedule(TimerRequest message, long baseMs, long slotMs) {
+        MessageExt stored = message.getMsg();
+        boolean recalls = stored.getProperty(TimerMessageStore.TIMER_DELETE_UNIQUE_KEY) != null;
+        int flags = TimerMessageStore.MAGIC_DEFAULT
+                | (slotMs == message.getDelayTime() ? 0 : TimerMessageStore.MAGIC_ROLL)
+                | (recalls ? TimerMessageStore.MAGIC_DELETE : 0);
+        long previous = wheel.getSlot(slotMs).lastPos;
+        long offset = log.append(ByteBuffer.allocate(TimerLog.UNIT_SIZE)
+                .putInt(TimerLog.UNIT_SIZE)
+                .putLong(previous)
+                .putInt(flags)
+                .putLong(baseMs)
+                .putInt(Math.toIntExact(slotMs - baseMs))
+                .putLong(message.getOffsetPy())
+                .putInt(message.getSizePy())
+                .putInt(timer.hashTopicForMetrics(stored.getProperty(MessageConst.PROPERTY_REAL_TOPIC)))
+                .array());
+        if (offset < 0) {
+            throw new IllegalStateException("the timer log cannot be written; store.log has the cause");
+        }
+        link(new Entry(offset, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy()));
+        timer.addMetric(stored, recalls ? -1 : 1);
+    }
+
+    /** The entries of these slots at which a message is rolled. The end is exclusive. */
+    List<Entry> rollsBetween(long fromMs, long untilMs) {
+        List<Entry> rolls = new ArrayList<>();
+        for (long slotMs = fromMs; slotMs < untilMs; slotMs += wheel.precisionMs) {
+            Optional<Entry> entry = read(wheel.getSlot(slotMs).lastPos);
+            for (; entry.isPresent(); entry = read(entry.get().previous())) {
+                if (timer.needRoll(entry.get().flags())) {
+                    rolls.add(entry.get());
+                }
+            }
+        }
+        return rolls;
     }
 
     void link(Entry entry) {

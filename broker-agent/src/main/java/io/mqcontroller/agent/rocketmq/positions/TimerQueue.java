@@ -27,9 +27,11 @@ record TimerQueue(MessageStore store) {
 
     /** Reads the message from the commit log; empty if it has expired. */
     Optional<TimerRequest> read(long position) {
-        return entryAt(position)
-                .map(entry -> store.lookMessageByOffset(entry.getPos(), entry.getSize()))
-                .map(TimerQueue::requestFor);
+        return entryAt(position).flatMap(entry -> readAt(entry.getPos(), entry.getSize()));
+    }
+
+    Optional<TimerRequest> readAt(long logOffset, int bytes) {
+        return Optional.ofNullable(store.lookMessageByOffset(logOffset, bytes)).map(TimerQueue::requestFor);
     }
 
     private static TimerRequest requestFor(MessageExt message) {

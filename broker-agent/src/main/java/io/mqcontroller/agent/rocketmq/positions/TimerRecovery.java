@@ -21,6 +21,7 @@ final class TimerRecovery {
     private final TimerMessageStore timer;
     private final TimerQueue queue;
     private final TimerFiles files;
+    private final TimerSlots slots;
     private final long queueEnd;
     private final long lastLogOffset;
     private final long expiredBefore;
@@ -32,6 +33,7 @@ final class TimerRecovery {
         this.timer = timer;
         this.queue = queue;
         this.files = files;
+        slots = TimerSlots.of(timer);
         position = queue.begin();
         queueEnd = queue.end();
         lastLogOffset = queue.logOffsetAt(queueEnd - 1);
@@ -82,7 +84,7 @@ final class TimerRecovery {
     private boolean skipDelivered(long untilLogOffset) {
         while (position < queueEnd && queue.logOffsetAt(position) < untilLogOffset) {
             if (queue.read(position)
-                    .filter(message -> message.getDelayTime() >= deliveredBeforeMs)
+                    .filter(message -> slots.slotOf(message) >= deliveredBeforeMs)
                     .isPresent()) {
                 return false;
             }

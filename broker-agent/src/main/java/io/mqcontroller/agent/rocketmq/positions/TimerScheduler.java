@@ -1,9 +1,13 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -13,7 +17,7 @@ import org.apache.rocketmq.store.timer.TimerRequest;
 
 /**
  * Keeps a slave's timer wheel at exactly the master's position in the timer's queue, so that a promotion neither skips nor repeats a
- * message. RocketMQ moves that position back without removing entries, and ignores truncations. On a master, RocketMQ's code schedules.
+ * message. RocketMQ moves that position back without removing entries, and ignores truncations. On a master, RocketMQ's threads schedule. Both use the same {@link TimerSlots}.
  */
 public final class TimerScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -27,6 +31,12 @@ public final class TimerScheduler {
     private final TimerCheckpoint checkpoint;
     private final TimerQueue queue;
     private final TimerFiles files;
+    private final TimerSlots slots;
+    private final RecentRolls recentRolls = new RecentRolls();
+
+    /** The entries whose slots have passed, although no copy of their message was seen. */
+    private final Queue<Entry> missedRolls = new ConcurrentLinkedQueue<>();
+
     private final Reader reader;
     private final Writer writer;
 
@@ -52,6 +62,7 @@ public final class TimerScheduler {
         checkpoint = timer.getTimerCheckpoint();
         queue = new TimerQueue(timer.getMessageStore());
         files = new TimerFiles(timer);
+        slots = TimerSlots.of(timer);
         reader = new Reader(timer);
         writer = new Writer(timer);
     }
@@ -71,6 +82,9 @@ public final class TimerScheduler {
             if (!leading) {
                 moveToMaster(Long.MAX_VALUE);
                 checkpoint.setMasterTimerQueueOffset(timer.getQueueOffset());
+                long readMs = checkpoint.getLastReadTimeMs();
+                missedRolls.clear();
+                missedRolls.addAll(files.rollsBetween(readMs - slots.slackMs(), readMs));
                 startDelivery(timer);
                 pipelined = true;
                 leading = true;
@@ -136,7 +150,7 @@ public final class TimerScheduler {
         moveTo(from);
         for (long position = from; position < target && position - from < maxMessages; position++) {
             queue.read(position)
-                    .filter(message -> message.getDelayTime() > files.horizonMs())
+                    .filter(message -> slots.slotOf(message) > files.horizonMs())
                     .ifPresent(writer::schedule);
             moveTo(position + 1);
         }
@@ -228,6 +242,7 @@ public final class TimerScheduler {
             writing.lock();
             try {
                 if (pipelined) {
+                    rollMissed();
                     super.fetchAndPutTimerRequest();
                     return;
                 }
@@ -235,6 +250,50 @@ public final class TimerScheduler {
                 writing.unlock();
             }
             waitForRunning(IDLE_MS);
+        }
+
+        private void rollMissed() throws Exception {
+            for (Entry entry = missedRolls.peek(); entry != null && leading; entry = missedRolls.peek()) {
+                Optional<TimerRequest> message = queue.readAt(entry.logOffset(), entry.messageBytes());
+                if (message.isPresent() && !recentRolls.hasCopyOf(message.get())) {
+                    roll(message.get());
+                }
+                missedRolls.remove();
+            }
+        }
+
+        /** Returns when the copy is stored. */
+        private void roll(TimerRequest message) throws Exception {
+            MessageExtBrokerInner copy = timer.convert(message.getMsg(), ServiceInternals.writeTimeMs(timer), true);
+            if (timer.doPut(copy, true) == TimerMessageStore.PUT_NEED_RETRY) {
+                throw new IllegalStateException("a timed message could not be stored again; store.log has the cause");
+            }
+            timer.addMetric(message.getMsg(), -1);
+        }
+
+        @Override
+        protected void putMessageToTimerWheel(TimerRequest message) {
+            recentRolls.onScheduled(message, timer.getCurrReadTimeMs() - 2 * slots.slackMs());
+            long writeMs = ServiceInternals.writeTimeMs(timer);
+            long slotMs = slots.slotOf(message);
+            boolean near = slotMs == message.getDelayTime() && slotMs - writeMs < slots.windowMs();
+            if (near || (leading && message.getDelayTime() < writeMs)) {
+                super.putMessageToTimerWheel(message);
+                return;
+            }
+            boolean scheduled = false;
+            try {
+                files.schedule(message, slots.baseOf(message), slotMs);
+                // The wheel may have been read past this slot.
+                if (leading && slotMs < writeMs) {
+                    roll(message);
+                }
+                scheduled = true;
+            } catch (Exception e) {
+                LOG.warn("agent: a timed message could not be scheduled; retrying", e);
+            } finally {
+                message.idempotentRelease(scheduled);
+            }
         }
 
         void schedule(TimerRequest message) {

@@ -13,6 +13,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -204,6 +205,58 @@ class TimerSchedulerTest extends StoreScenario {
 
         assertEquals(20, timer.getQueueOffset());
         assertEquals(20, timer.getAllCongestNum());
+    }
+
+    @Test
+    void aMessageBeyondTheWindowGetsItsSlotWheneverItIsScheduled() throws IOException {
+        useWindowOfAMinute();
+        long storedMs = sendBeyondTheWindow("a", 0);
+        within("the clock has moved on").until(() -> System.currentTimeMillis() > storedMs + 2_000);
+
+        followMasterTo(1);
+
+        assertEquals(1, timer.getTimerWheel().getSlot(storedMs + 60_000).num);
+    }
+
+    /** The master has a later slot, as an unmodified broker may. Its clock is ahead, so that the test need not wait. */
+    @Test
+    void aPromotionRollsWhatTheMasterHasNotRolledYet() throws IOException {
+        useWindowOfAMinute();
+        sendBeyondTheWindow("rolled", 0);
+        long storedMs = sendBeyondTheWindow("not rolled", 0);
+        sendBeyondTheWindow("rolled", 1);
+        followMasterTo(3);
+        timer.getTimerCheckpoint().setLastReadTimeMs(storedMs + 63_000);
+        timer.syncLastReadTimeMs();
+
+        scheduler.lead();
+
+        within("the copy is scheduled").until(() -> timer.getCommitQueueOffset() > 3);
+        assertEquals(
+                "not rolled",
+                new TimerQueue(store).read(3).orElseThrow().getMsg().getProperty("UNIQ_KEY"));
+        assertEquals(4, new TimerQueue(store).end());
+    }
+
+    private void useWindowOfAMinute() throws IOException {
+        stopTimer();
+        store.getMessageStoreConfig().setTimerRollWindowSlot(60);
+        startTimer();
+    }
+
+    /** Returns the second in which it was stored. */
+    private long sendBeyondTheWindow(String key, int rolls) {
+        Map<String, String> properties = new HashMap<>(
+                Map.of("TIMER_OUT_MS", Long.toString(masterTimeMs + 3_600_000), "UNIQ_KEY", key, "REAL_TOPIC", "t"));
+        if (rolls > 0) {
+            properties.put("TIMER_ROLL_TIMES", Integer.toString(rolls));
+            properties.put("TIMER_ENQUEUE_MS", Long.toString(System.currentTimeMillis() + 60_000));
+        }
+        MessageExtBrokerInner message = StoreReplica.message(key, properties);
+        message.setTopic(TimerMessageStore.TIMER_TOPIC);
+        assertTrue(store.putMessage(message).isOk());
+        awaitDispatch();
+        return message.getStoreTimestamp() / 1_000 * 1_000;
     }
 
     private void loadTimer() throws IOException {

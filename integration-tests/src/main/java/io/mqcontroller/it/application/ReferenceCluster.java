@@ -124,6 +124,13 @@ public final class ReferenceCluster implements AutoCloseable {
         return startApplication(servers, name, jvmOptions);
     }
 
+    /** The same without the permission for transaction checks, which only unmodified brokers and older agents need. */
+    public ReferenceApplication startApplicationWithOwnTopicsOnly(String name, List<String> jvmOptions) {
+        List<String> options = new ArrayList<>(jvmOptions);
+        options.add("-Dit.ownTopicsOnly=true");
+        return startApplication(name, options);
+    }
+
     public ReferenceApplication startApplication(TestCluster group, String name, List<String> jvmOptions) {
         List<String> options = new ArrayList<>(jvmOptions);
         security.ifPresent(files -> options.addAll(files.applicationOptions(name)));

@@ -54,7 +54,7 @@ class ReferenceApplicationIT {
     private static void judge(
             String title, TestCluster.Builder builder, List<String> clientOptions, List<ReferenceEvent> events) {
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder.controllers(1));
-                ReferenceApplication application = cluster.startApplication("shop", clientOptions)) {
+                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", clientOptions)) {
             EventRunner runner = new EventRunner(cluster, application);
             events.forEach(runner::run);
             DeliveryChecker checker = application.finish();

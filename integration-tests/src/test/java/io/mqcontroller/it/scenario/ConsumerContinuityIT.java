@@ -90,7 +90,7 @@ class ConsumerContinuityIT extends ClusterScenario {
             rival.heartbeatAsConsumer();
             holder.awaitRebalanceNotice();
             holder.beginTransaction();
-            holder.awaitTransactionCheck();
+            assertEquals(topic, holder.awaitTransactionCheck(), "ACL 2.0 authorizes the outcome by this topic");
             rival.send(1);
             int code = puller.await(forwardedPull).code();
             assertEquals(0, code == 0 ? code : puller.await(puller.beginPull(1)).code());

@@ -22,6 +22,7 @@ final class WireClient implements AutoCloseable {
 
     private static final int SEND = 10;
     private static final int PULL = 11;
+    private static final int MAX_OFFSET = 30;
     private static final int HEARTBEAT = 34;
     private static final int CHECK_TRANSACTION = 39;
     private static final int REBALANCE = 40;
@@ -92,8 +93,9 @@ final class WireClient implements AutoCloseable {
         connection.send(SEND, message(0, "TRAN_MSG\1true\2UNIQ_KEY\1key\2PGROUP\1" + topic), "half");
     }
 
-    void awaitTransactionCheck() throws IOException {
-        awaitRequest(CHECK_TRANSACTION);
+    /** Returns the topic that the check names. */
+    String awaitTransactionCheck() throws IOException {
+        return awaitRequest(CHECK_TRANSACTION).fields().getOrDefault("topic", "");
     }
 
     private RemotingFrame awaitRequest(int code) throws IOException {
@@ -114,6 +116,16 @@ final class WireClient implements AutoCloseable {
         return await(connection.send(SEND, message(queue, "WAIT\1true"), "body"))
                         .code()
                 == 0;
+    }
+
+    /** Sends to queue 0 a message with this property, given as {@code name\\1value}. */
+    void sendWith(String property) throws IOException {
+        succeed(SEND, message(0, property), "body");
+    }
+
+    long endOfQueue(int queue) throws IOException {
+        return Long.parseLong(
+                succeed(MAX_OFFSET, fields(queue, ""), "").fields().getOrDefault("offset", ""));
     }
 
     int beginReplyTo(String client) throws IOException {

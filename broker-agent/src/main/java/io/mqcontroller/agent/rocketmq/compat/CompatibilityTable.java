@@ -291,6 +291,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/queue/ConsumeQueueStore", "destroy load recoverOffsetTable"),
                     overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
+                    overrides(ROCKETMQ + "broker/client/net/Broker2Client", "checkProducerTransactionState"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),

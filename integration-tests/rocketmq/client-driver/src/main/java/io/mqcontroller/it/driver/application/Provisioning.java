@@ -80,8 +80,15 @@ final class Provisioning {
                 // A pop consumer requests the assignment of its retry topic.
                 "Topic:" + MixAll.getRetryTopic(target.group("pop")));
         admin.createAcl(broker, "User:" + user, resources, List.of("Pub", "Sub", "Get"), List.of(), "Allow");
-        // The response to a transaction check names this topic. The broker would deny it silently, and never commit.
-        admin.createAcl(
-                broker, "User:" + user, List.of("Topic:RMQ_SYS_TRANS_HALF_TOPIC"), List.of("Pub"), List.of(), "Allow");
+        if (!Boolean.getBoolean("it.ownTopicsOnly")) {
+            // An unmodified broker or an older agent names this topic in a transaction check, and denies the response.
+            admin.createAcl(
+                    broker,
+                    "User:" + user,
+                    List.of("Topic:RMQ_SYS_TRANS_HALF_TOPIC"),
+                    List.of("Pub"),
+                    List.of(),
+                    "Allow");
+        }
     }
 }

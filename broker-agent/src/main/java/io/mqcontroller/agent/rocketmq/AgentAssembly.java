@@ -321,6 +321,7 @@ final class AgentAssembly {
         RequestRouting routing = new RequestRouting(broker, tables);
         routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
         routing.serveResends(writes);
+        routing.holdEarlyReplies(forwarding::expectsClients);
         routing.admitWrites(held, writes, replication::commitRule);
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
     }

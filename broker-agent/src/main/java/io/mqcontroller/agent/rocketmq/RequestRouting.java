@@ -14,6 +14,8 @@ import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.SendThreads;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
+import io.mqcontroller.agent.rocketmq.forwarding.EarlyReplies;
+import io.mqcontroller.agent.rocketmq.forwarding.RepeatedChanges;
 import io.mqcontroller.agent.rocketmq.forwarding.ReplyChannels;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
@@ -39,6 +41,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.BrokerController;
@@ -57,6 +60,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             WritesInProgress writes, RequestRouter router, ConsumerClaims claims, ConsumerRewind rewind) {
         replace(ConsumerRewind.requestCodes(), (stock, threads) -> rewind.before(stock));
         AnswerGate gate = new AnswerGate(writes);
+        RepeatedChanges repeated = new RepeatedChanges(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         PermittedSendProcessor sends =
                 new PermittedSendProcessor(broker, writes, gate, router.holderOf(RequestKind.SEND));
         sends.registerSendMessageHook(broker.getSendMessageHookList());
@@ -66,6 +70,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                 case SEND -> sends;
                 case OTHER_WRITE -> new PermittedProcessor(local, writes, gate, router.holderOf(kind));
                 case POP, ORDERED_POP, ACK, CLAIM -> router.before(kind, claims.confirming(kind, local));
+                case ACCESS_CHANGE -> router.before(kind, repeated.around(local));
                 case ADMIN -> local;
                 default -> router.before(kind, local);
             });
@@ -78,9 +83,20 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         broker.getProducerManager().appendProducerChangeListener(new ReplyChannels(broker.getProducerManager()));
     }
 
+    void holdEarlyReplies(BooleanSupplier expectsClients) {
+        replace(
+                EarlyReplies.CODES,
+                (local, threads) -> new EarlyReplies(
+                        local,
+                        threads,
+                        client -> broker.getProducerManager().findChannel(client) != null,
+                        expectsClients,
+                        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+    }
+
     /** Needs the processors of all writes to be registered. */
     void admitWrites(HeldWrites held, WritesInProgress writes, Supplier<CommitRule> rule) {
-        runOn(AdmittingProcessor.SENDS, new SendThreads(broker.getSendMessageExecutor(), held));
+        runOn(AdmittingProcessor.SENDS, new SendThreads(broker.getSendMessageExecutor(), held, writes::mayBegin));
         // A send-back blocks its thread until it is replicated. Behind it, RocketMQ would reject sends after 200 ms.
         runOn(
                 List.of(RequestCode.CONSUMER_SEND_MSG_BACK),

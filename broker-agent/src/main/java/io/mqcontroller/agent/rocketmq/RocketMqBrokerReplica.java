@@ -207,14 +207,14 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     public void becomeMaster(MasterRole role) throws Exception {
         held.onPromotion();
         roles.becomeMaster(role);
-        forwarding.onRoleChange();
+        forwarding.onPromotion();
     }
 
     @Override
     public void becomeSlave(SlaveRole role) throws Exception {
         held.onDemotion();
         if (roles.leading() != null) {
-            forwarding.beginSwitchover();
+            forwarding.onDemotion();
         }
         roles.becomeSlave(role);
         forwarding.onRoleChange();

@@ -67,6 +67,8 @@ class BrokerMetadataIT {
         }
         // As mqadmin -c does.
         allowToSend(secured.slaves().get(0), "rotated");
+        allowToSend(secured.slaves().get(0), "slave-first");
+        allowToSend(first, "slave-first");
         assertEquals(0, client("revoked", "old").send(first, "allowed").code());
         commitAndAwaitSlaves(first);
 

@@ -466,6 +466,7 @@ public final class CompatibilityTable {
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
+            constant(PROPERTIES, "PROPERTY_MESSAGE_REPLY_TO_CLIENT", MessageConst.PROPERTY_MESSAGE_REPLY_TO_CLIENT),
             constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_SCHEDULE_TOPIC", TopicValidator.RMQ_SYS_SCHEDULE_TOPIC),
             constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),

@@ -7,11 +7,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
-import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -73,19 +71,8 @@ public record AdmittingProcessor(
         }
     }
 
-    /** Turns failures into responses, as RocketMQ does for the requests on its own threads. */
     private void respond(ChannelHandlerContext ctx, RemotingCommand request) {
-        RemotingCommand response;
-        try {
-            response = serveOrReject(ctx, request);
-        } catch (AbortProcessException e) {
-            response = RemotingCommand.createResponseCommand(e.getResponseCode(), e.getErrorMessage());
-        } catch (Throwable e) {
-            response = RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, e.toString());
-        }
-        if (response != null) {
-            WriteAnswers.send(ctx, request, response);
-        }
+        WriteAnswers.sendResultOf(ctx, request, () -> serveOrReject(ctx, request));
     }
 
     private static long sizeOf(RemotingCommand request) {

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.rocketmq.fencing;
 
 import io.mqcontroller.agent.core.CommitRule;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.concurrent.Callable;
+import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
@@ -42,6 +44,22 @@ public final class WriteAnswers {
             response.markResponseType();
             // From the pipeline's end, so that it passes the AnswerGate.
             ctx.channel().writeAndFlush(response);
+        }
+    }
+
+    /** Responds on another thread than the request's own. Turns failures into responses, as RocketMQ does there. */
+    public static void sendResultOf(
+            ChannelHandlerContext ctx, RemotingCommand request, Callable<RemotingCommand> processing) {
+        RemotingCommand response;
+        try {
+            response = processing.call();
+        } catch (AbortProcessException e) {
+            response = RemotingCommand.createResponseCommand(e.getResponseCode(), e.getErrorMessage());
+        } catch (Throwable e) {
+            response = RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, e.toString());
+        }
+        if (response != null) {
+            send(ctx, request, response);
         }
     }
 

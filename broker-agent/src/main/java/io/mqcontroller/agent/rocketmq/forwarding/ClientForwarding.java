@@ -25,6 +25,11 @@ public final class ClientForwarding {
 
     private static final long CHECK_MS = 20;
 
+    private static final long SLOW_SWITCH_MS = 500;
+
+    /** Clients refresh their routes every 30 s, and send a heartbeat a second later. */
+    private static final long ARRIVAL_MS = 35_000;
+
     private final RoutedBroker broker;
     private final BooleanSupplier hasPermit;
     private final long relayMs;
@@ -37,6 +42,7 @@ public final class ClientForwarding {
     private volatile long formerMasterUntilMs = Long.MIN_VALUE;
     private volatile long quietFromMs = Long.MIN_VALUE;
     private volatile boolean stopping;
+    private volatile long expectsClientsUntilMs = Long.MIN_VALUE;
 
     /**
      * @param relayMs how long a broker counts as a former master
@@ -95,6 +101,31 @@ public final class ClientForwarding {
         formerMasterUntilMs = nowMs.getAsLong() + relayMs;
         quietFromMs = nowMs.getAsLong() + QUIET_MS;
         relay.onRoleChange();
+    }
+
+    /** To be called when this broker has become master. Does not wait. */
+    public void onPromotion() {
+        expectsClientsUntilMs = nowMs.getAsLong() + ARRIVAL_MS;
+        onRoleChange();
+    }
+
+    /** Whether this broker is a master whose predecessor's clients may not have arrived yet. */
+    public boolean expectsClients() {
+        return nowMs.getAsLong() < expectsClientsUntilMs && hasPermit.getAsBoolean();
+    }
+
+    /** To be called when this master begins its switch to slave. A stalled disk can delay the switch, and clients must not wait for it. */
+    public void onDemotion() {
+        beginSwitchover();
+        sweeper.schedule(
+                () -> {
+                    if (!hasPermit.getAsBoolean() && broker.followedMaster().isEmpty()) {
+                        sessions.copyAll();
+                        sweep();
+                    }
+                },
+                SLOW_SWITCH_MS,
+                TimeUnit.MILLISECONDS);
     }
 
     /** To be called when this broker has another role or master. Does not wait. */

@@ -14,6 +14,12 @@ public interface Forwarder {
     CompletableFuture<RemotingCommand> forward(
             ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs);
 
+    /**
+     * Makes a broker drop this client's polls. They fail when it has done so, or does not react. A response that is on its way still
+     * arrives.
+     */
+    void withdrawPolls(ChannelHandlerContext client, String broker);
+
     /** Reports that a request has not left this broker, so that sending it again cannot duplicate it. */
     final class NotSentException extends Exception {
         private static final long serialVersionUID = 1;

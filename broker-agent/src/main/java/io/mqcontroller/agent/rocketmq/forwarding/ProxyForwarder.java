@@ -32,10 +32,15 @@ public final class ProxyForwarder implements Forwarder {
 
     private static final AttributeKey<UpstreamConnection> UPSTREAM = AttributeKey.valueOf("mqagent-upstream");
 
+    /** A broker that takes longer to close a connection with withdrawn polls probably hangs. */
+    private static final long CLOSE_WITHIN_MS = 1_000;
+
     private final Optional<Supplier<SslContext>> tls;
+    private final long closeWithinMs;
 
     /** @param tls empty: the broker connects to others without TLS */
-    ProxyForwarder(Optional<Supplier<SslContext>> tls) {
+    ProxyForwarder(Optional<Supplier<SslContext>> tls, long closeWithinMs) {
+        this.closeWithinMs = closeWithinMs;
         this.tls = tls;
     }
 
@@ -44,7 +49,8 @@ public final class ProxyForwarder implements Forwarder {
         return new ProxyForwarder(
                 client.isUseTLS()
                         ? Optional.of(TlsFiles.follow(() -> TlsHelper.buildSslContext(true)))
-                        : Optional.empty());
+                        : Optional.empty(),
+                CLOSE_WITHIN_MS);
     }
 
     static boolean isForwarded(RemotingCommand request) {
@@ -67,6 +73,20 @@ public final class ProxyForwarder implements Forwarder {
         return response;
     }
 
+    @Override
+    public void withdrawPolls(ChannelHandlerContext ctx, String broker) {
+        Channel client = ctx.channel();
+        try {
+            InetSocketAddress address = HostPort.resolve(broker).get(0);
+            client.eventLoop()
+                    .execute(() -> Optional.ofNullable(client.attr(UPSTREAM).get())
+                            .filter(upstream -> upstream.leadsTo(address))
+                            .ifPresent(UpstreamConnection::closeWhenIdle));
+        } catch (IOException | RejectedExecutionException unreachable) {
+            // The polls end with their timeout, or with this broker's port.
+        }
+    }
+
     private void send(
             Channel client,
             InetSocketAddress broker,
@@ -83,7 +103,7 @@ public final class ProxyForwarder implements Forwarder {
             if (upstream != null) {
                 upstream.closeWhenIdle();
             }
-            upstream = new UpstreamConnection(client, broker, header.get(), tls.map(Supplier::get));
+            upstream = new UpstreamConnection(client, broker, header.get(), tls.map(Supplier::get), closeWithinMs);
             client.attr(UPSTREAM).set(upstream);
         }
         upstream.send(request, response);

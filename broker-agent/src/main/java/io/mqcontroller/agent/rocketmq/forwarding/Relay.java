@@ -125,7 +125,13 @@ final class Relay {
 
     private void endPollsIf(Predicate<String> ends) {
         inFlight.forEach((entry, sentTo) -> {
-            if (entry.kind().isPoll() && ends.test(sentTo)) {
+            if (!entry.kind().isPoll() || !ends.test(sentTo)) {
+                return;
+            }
+            if (entry.kind().changesProgress()) {
+                // The master may have taken messages for this pop already.
+                forwarder.withdrawPolls(entry.client(), sentTo);
+            } else {
                 entry.result().complete(Optional.empty());
             }
         });

@@ -51,10 +51,24 @@ public enum RequestKind {
             List.of(SERVE, SERVE, SERVE, SERVE, SERVE, SERVE, FORWARD),
             "GET_MIN_OFFSET GET_EARLIEST_MSG_STORETIME PEEK_MESSAGE QUERY_MESSAGE VIEW_MESSAGE_BY_ID POLLING_INFO"
                     + " GET_CONSUMER_LIST_BY_GROUP QUERY_ASSIGNMENT CHECK_CLIENT_CONFIG"),
+    /** Changes what slaves copy from their master. A slave would confirm it, and then lose it. */
+    CHANGE(
+            List.of(SERVE, SERVE, FORWARD, FORWARD, FORWARD, FORWARD, FORWARD),
+            "UPDATE_AND_CREATE_TOPIC UPDATE_AND_CREATE_TOPIC_LIST UPDATE_AND_CREATE_STATIC_TOPIC DELETE_TOPIC_IN_BROKER"
+                    + " DELETE_TOPIC_IN_BROKER_LIST UPDATE_AND_CREATE_SUBSCRIPTIONGROUP"
+                    + " UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST DELETE_SUBSCRIPTIONGROUP DELETE_SUBSCRIPTION_GROUP_LIST"
+                    + " UPDATE_AND_GET_GROUP_FORBIDDEN SET_MESSAGE_REQUEST_MODE INVOKE_BROKER_TO_RESET_OFFSET"
+                    + " CLONE_GROUP_OFFSET RESUME_CHECK_HALF_MESSAGE"),
+
+    /** Changes users or ACLs. {@code mqadmin -c} sends it to every replica, in any order; see {@link RepeatedChanges}. */
+    ACCESS_CHANGE(
+            List.of(SERVE, SERVE, FORWARD, FORWARD, FORWARD, FORWARD, FORWARD),
+            "AUTH_CREATE_USER AUTH_UPDATE_USER AUTH_DELETE_USER AUTH_CREATE_ACL AUTH_UPDATE_ACL AUTH_DELETE_ACL"),
+
     /** Also all other requests of RocketMQ's default processor. An operator addresses a broker deliberately. */
     ADMIN(
             List.of(SERVE, SERVE, SERVE, SERVE, SERVE, SERVE, SERVE),
-            "SET_MESSAGE_REQUEST_MODE GET_BROKER_LITE_INFO GET_PARENT_TOPIC_INFO GET_LITE_TOPIC_INFO"
+            "GET_BROKER_LITE_INFO GET_PARENT_TOPIC_INFO GET_LITE_TOPIC_INFO"
                     + " GET_LITE_CLIENT_INFO GET_LITE_GROUP_INFO TRIGGER_LITE_DISPATCH");
 
     @SuppressWarnings("ImmutableEnumChecker") // From List.of.
@@ -107,6 +121,10 @@ public enum RequestKind {
     /** Whether it changes the state of consumers, which a switchover hands over. */
     boolean changesProgress() {
         return this == POP || this == ORDERED_POP || this == ACK || this == CLAIM || this == OFFSET_COMMIT;
+    }
+
+    boolean changesMetadata() {
+        return this == CHANGE || this == ACCESS_CHANGE;
     }
 
     /** Whether RocketMQ may hold it until a message arrives. */

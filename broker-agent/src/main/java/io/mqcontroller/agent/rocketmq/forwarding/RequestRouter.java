@@ -94,7 +94,12 @@ public final class RequestRouter {
                 RequestKind kind, boolean permitted, ChannelHandlerContext ctx, RemotingCommand request)
                 throws Exception {
             RoutingState state = forwarding.state(permitted);
-            Route route = kind.routeIn(state);
+            // Such a master would reject the request that mqadmin -c sends to it next.
+            boolean underOlderMaster = kind == RequestKind.ACCESS_CHANGE
+                    && broker.followedMaster()
+                            .filter(master -> !master.knowsAllTables())
+                            .isPresent();
+            Route route = underOlderMaster ? Route.SERVE : kind.routeIn(state);
             boolean forwarded = ProxyForwarder.isForwarded(request);
             if (forwarded && !permitted && (kind != RequestKind.SESSION || route == Route.FORWARD)) {
                 // This broker may be elected, but not master yet. The sender retries, and looks for the master again.
@@ -149,6 +154,12 @@ public final class RequestRouter {
                 RequestKind kind, ChannelHandlerContext ctx, RemotingCommand request) {
             if (kind.isPoll()) {
                 return Optional.of(LongPolls.emptyResponse(kind, request));
+            }
+            if (kind.changesMetadata()) {
+                return Optional.of(RemotingCommand.createResponseCommand(
+                        ResponseCode.SERVICE_NOT_AVAILABLE,
+                        "this broker is not the master, and no master has confirmed the change;"
+                                + " check the group with mqctl group describe, and repeat the change on its master"));
             }
             if (forwarding.isStopping() || kind.routeIn(RoutingState.FENCED) != Route.SERVE || !hasUsableCopy(kind)) {
                 return kind == RequestKind.OFFSET_QUERY ? Optional.empty() : Optional.of(WriteAnswers.refused(request));

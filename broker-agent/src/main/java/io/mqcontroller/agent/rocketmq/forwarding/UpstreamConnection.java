@@ -11,6 +11,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.netty.NettyDecoder;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -39,6 +41,7 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private final InetSocketAddress broker;
     private final Channel client;
     private final Channel channel;
+    private final long closeWithinMs;
     private final Set<Integer> pendingPolls = new HashSet<>();
     private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
     private final List<RemotingCommand> unsent = new ArrayList<>();
@@ -53,7 +56,13 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         CLOSED
     }
 
-    UpstreamConnection(Channel client, InetSocketAddress broker, ProxyHeader header, Optional<SslContext> tls) {
+    UpstreamConnection(
+            Channel client,
+            InetSocketAddress broker,
+            ProxyHeader header,
+            Optional<SslContext> tls,
+            long closeWithinMs) {
+        this.closeWithinMs = closeWithinMs;
         this.broker = broker;
         this.client = client;
         ChannelFuture connect = new Bootstrap()
@@ -125,7 +134,7 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     }
 
     boolean leadsTo(InetSocketAddress address) {
-        return broker.equals(address) && (state == State.CONNECTING || state == State.OPEN);
+        return broker.equals(address) && !closesWhenIdle && (state == State.CONNECTING || state == State.OPEN);
     }
 
     void send(RemotingCommand request, CompletableFuture<RemotingCommand> response) {
@@ -163,8 +172,18 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
      */
     void closeWhenIdle() {
         closesWhenIdle = true;
-        if (pending.size() == pendingPolls.size()) {
+        if (pending.size() > pendingPolls.size()) {
+            return;
+        }
+        if (pending.isEmpty()
+                || !client.isActive()
+                || state != State.OPEN
+                || !(channel instanceof DuplexChannel socket)) {
             channel.close();
+        } else if (!socket.isOutputShutdown()) {
+            // The broker closes its side after its last response. A pop whose response is lost hides its messages.
+            socket.shutdownOutput();
+            channel.eventLoop().schedule(() -> channel.close(), closeWithinMs, TimeUnit.MILLISECONDS);
         }
     }
 

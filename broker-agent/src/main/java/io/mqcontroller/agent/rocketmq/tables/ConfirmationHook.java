@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * pools, not on an event loop.
  */
 @NullMarked
-final class ConfirmationHook implements RPCHook {
+public final class ConfirmationHook implements RPCHook {
     private static final Set<String> TOPICS = Set.of("topics", "topicQueueMapping");
     private static final Set<String> GROUPS = Set.of("subscriptionGroup", "forbidden");
     private static final Set<String> ACCESS = Set.of("users", "acls");
@@ -81,16 +81,18 @@ final class ConfirmationHook implements RPCHook {
         feeds.remove();
         if (response.getCode() == ResponseCode.SUCCESS) {
             await(changed, response);
-        } else if (changed.isEmpty() && isAlreadyReplicated(request.getCode(), String.valueOf(response.getRemark()))) {
+        } else if (changed.isEmpty() && isAlreadyMade(request, response)) {
+            // A slave of an older master serves what mqadmin -c sends, and may have the change from that master.
             response.setCode(ResponseCode.SUCCESS);
             response.setRemark(null);
         }
     }
 
-    /** {@code mqadmin -c} sends these to the slaves too, which have the change from their master by then. */
-    private static boolean isAlreadyReplicated(int code, String remark) {
-        return (code == RequestCode.AUTH_CREATE_USER && remark.contains("user is existed"))
-                || (code == RequestCode.AUTH_DELETE_ACL && remark.contains("acl is not exist"));
+    /** Whether RocketMQ has rejected a change only because its result holds already. */
+    public static boolean isAlreadyMade(RemotingCommand request, RemotingCommand response) {
+        String remark = String.valueOf(response.getRemark());
+        return (request.getCode() == RequestCode.AUTH_CREATE_USER && remark.contains("user is existed"))
+                || (request.getCode() == RequestCode.AUTH_DELETE_ACL && remark.contains("acl is not exist"));
     }
 
     private void await(List<TableFeed> changed, RemotingCommand response) {

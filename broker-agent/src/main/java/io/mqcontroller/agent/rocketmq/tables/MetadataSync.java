@@ -80,7 +80,10 @@ final class MetadataSync implements OffsetFollower.OtherTables {
     }
 
     FollowedMaster master() {
-        return new FollowedMaster(master.address(), offsets.answered());
+        return new FollowedMaster(
+                master.address(),
+                offsets.answered(),
+                tables.values().stream().allMatch(TableFollower::isKnownToMaster));
     }
 
     /** Whether all tables were once equal to the master's. */

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.tables.EntryProtocol;
 import io.mqcontroller.agent.tables.RoleTerm;
+import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableCursor;
 import io.mqcontroller.agent.tables.TableReplica;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class TableFollower {
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
     private volatile CompletableFuture<RemotingCommand> poll = new CompletableFuture<>();
     private volatile boolean copiesWhole;
+    private volatile boolean knownToMaster = true;
     private volatile boolean complete;
     private volatile long currentUntil = -1;
 
@@ -78,6 +80,10 @@ final class TableFollower {
 
     boolean copiesWhole() {
         return copiesWhole;
+    }
+
+    boolean isKnownToMaster() {
+        return knownToMaster;
     }
 
     SyncFailures failures() {
@@ -134,13 +140,14 @@ final class TableFollower {
             return 0;
         }
         copiesWhole = AgentRequestAuthorization.mayLackAgent(response.getCode());
+        knownToMaster = !copiesWhole && response.getCode() != ResponseCode.QUERY_NOT_FOUND;
         long pauseMs = WHOLE_TABLE_PERIOD_MS;
         if (copiesWhole) {
             if (!copies.run(!served.isEmpty(), this::copyWhole)) {
                 failures.onSuccess(System.currentTimeMillis() + copies.dueInMs());
                 return copies.dueInMs();
             }
-        } else if (response.getCode() != ResponseCode.QUERY_NOT_FOUND) {
+        } else if (knownToMaster) {
             if (!cursor.take(EntryProtocol.Page.parse(Peer.bodyOf(master.address(), response)))) {
                 return 0;
             }
@@ -148,6 +155,8 @@ final class TableFollower {
                 reverts.run(false, () -> replica.revertLocalChanges(term));
             }
             pauseMs = 0;
+        } else if (replica.table().storage() == Table.Storage.MEMORY) {
+            copyWhole();
         }
         failures.onSuccess(System.currentTimeMillis() + pauseMs);
         currentUntil = logEnd;

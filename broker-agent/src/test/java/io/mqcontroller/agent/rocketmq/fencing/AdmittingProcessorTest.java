@@ -145,7 +145,7 @@ class AdmittingProcessorTest {
     void sendsBypassRocketMqsPoolOnlyWhileTheyMayBeHeld() throws Exception {
         ExecutorService rejecting = Executors.newCachedThreadPool();
         rejecting.shutdown();
-        SendThreads threads = new SendThreads(rejecting, held);
+        SendThreads threads = new SendThreads(rejecting, held, () -> true);
         leadWith(1L, 2L);
         threads.submit(() -> {}).get();
         nowMs += WriteAdmission.HOLD_MS;

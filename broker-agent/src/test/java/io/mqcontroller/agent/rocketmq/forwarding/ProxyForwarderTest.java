@@ -2,12 +2,16 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -49,7 +54,7 @@ class ProxyForwarderTest {
 
     private record Received(ChannelHandlerContext ctx, RemotingCommand request) {}
 
-    private final Forwarder plain = new ProxyForwarder(Optional.empty());
+    private final Forwarder plain = new ProxyForwarder(Optional.empty(), TIMEOUT_MS);
 
     @BeforeAll
     static void start() {
@@ -57,8 +62,7 @@ class ProxyForwarderTest {
         config.setBindAddress("127.0.0.1");
         config.setListenPort(0);
         server = new NettyRemotingServer(config);
-        server.registerProcessor(
-                RequestCode.SEND_MESSAGE,
+        server.registerDefaultProcessor(
                 new NettyRequestProcessor() {
                     @Override
                     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
@@ -71,7 +75,7 @@ class ProxyForwarderTest {
                         return false;
                     }
                 },
-                null);
+                Executors.newSingleThreadExecutor(BrokerAgent.daemons("requests")));
         server.start();
     }
 
@@ -157,6 +161,30 @@ class ProxyForwarderTest {
         respond(forwarded);
         assertEquals("stored", response.get().getRemark());
         assertTrue(forwarded.ctx().channel().closeFuture().await(TIMEOUT_MS));
+    }
+
+    @Test
+    void aWithdrawnPopGetsTheResponseThatIsOnItsWay() throws Exception {
+        try (Socket client = client("")) {
+            Received direct = next();
+            direct.request().setCode(RequestCode.POP_MESSAGE);
+            CompletableFuture<RemotingCommand> answered = forward(plain, direct);
+            Received first = next();
+            CompletableFuture<RemotingCommand> waiting = forward(plain, direct);
+            next();
+            DuplexChannel atMaster = (DuplexChannel) first.ctx().channel();
+            // So that the test decides when the master reacts.
+            atMaster.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+
+            plain.withdrawPolls(direct.ctx(), "127.0.0.1:" + server.localListenPort());
+            await().atMost(TIMEOUT_MS, TimeUnit.MILLISECONDS).until(atMaster::isInputShutdown);
+            respond(first);
+
+            assertEquals("stored", answered.get().getRemark());
+            atMaster.close();
+            assertThrows(ExecutionException.class, waiting::get);
+            assertFalse(client.isClosed());
+        }
     }
 
     /** A request that the master may have received must not be sent again. */

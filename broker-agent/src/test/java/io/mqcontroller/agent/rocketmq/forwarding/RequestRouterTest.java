@@ -2,12 +2,17 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -96,9 +101,13 @@ class RequestRouterTest extends RoutingFixture {
     void aRoleChangeEndsThePollsHereAndAtAReplacedMaster() throws Exception {
         follow(true);
         arrive(request(RequestCode.POP_MESSAGE, "pollTime", "15000"));
-        next(forwarded);
-        followed = Optional.of(new FollowedMaster("10.0.0.3:10911", false));
+        Forwarded pop = next(forwarded);
+
+        followed = Optional.of(new FollowedMaster("10.0.0.3:10911", false, true));
         forwarding.onRoleChange();
+        assertEquals(MASTER, next(withdrawnFrom));
+        nowMs.set(Relay.HOLD_MS);
+        pop.response().completeExceptionally(new IOException("closed"));
         assertEquals(ResponseCode.POLLING_TIMEOUT, next(responses).getCode());
         await().until(() -> sweeps.get() > 0);
     }
@@ -186,5 +195,77 @@ class RequestRouterTest extends RoutingFixture {
         nowMs.set(RELAY_MS);
         forwarding.awaitClientsGone();
         assertEquals(ResponseCode.PULL_RETRY_IMMEDIATELY, next(responses).getCode());
+    }
+
+    @Test
+    void aPopAtAReplacedMasterIsNotAnsweredWhileThatMasterMayRespond() throws Exception {
+        follow(true);
+        arrive(request(RequestCode.POP_MESSAGE, "pollTime", "15000"));
+        Forwarded pop = next(forwarded);
+
+        followed = Optional.of(new FollowedMaster("10.0.0.3:10911", true, true));
+        forwarding.onRoleChange();
+        assertEquals(MASTER, next(withdrawnFrom));
+        pop.respond(ResponseCode.SUCCESS);
+
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+    }
+
+    @Test
+    void aSlaveForwardsAChangeOfMetadataOrRejectsIt() throws Exception {
+        follow(true);
+        for (int code : List.of(RequestCode.DELETE_SUBSCRIPTIONGROUP, RequestCode.AUTH_CREATE_USER)) {
+            arrive(request(code));
+            next(forwarded).respond(ResponseCode.SUCCESS);
+            assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+        }
+
+        followed = Optional.empty();
+        arrive(request(RequestCode.UPDATE_AND_CREATE_TOPIC));
+        nowMs.set(Relay.HOLD_MS);
+
+        assertEquals(REFUSED, next(responses).getCode());
+        assertTrue(servedHere.isEmpty());
+    }
+
+    @Test
+    void aSlaveOfAnOlderMasterServesChangesOfUsers() throws Exception {
+        followed = Optional.of(new FollowedMaster(MASTER, true, false));
+
+        assertSame(arrive(request(RequestCode.AUTH_CREATE_USER)), next(servedHere));
+    }
+
+    @Test
+    void aMasterWhoseDemotionHangsSendsItsClientsToTheNextOne() throws Exception {
+        permit.grantWithoutEnd(1);
+        RemotingCommand heartbeat = arrive(request(RequestCode.HEART_BEAT));
+        permit.revoke();
+        listedMaster = Optional.of(MASTER);
+
+        forwarding.onDemotion();
+
+        assertSame(heartbeat, next(forwarded).request());
+        await().until(() -> sweeps.get() > 0);
+    }
+
+    @Test
+    void aNewMasterHoldsAReplyUntilItsRequesterHasRegistered() throws Exception {
+        Set<String> registered = ConcurrentHashMap.newKeySet();
+        EarlyReplies replies =
+                new EarlyReplies(this, Runnable::run, registered::contains, forwarding::expectsClients, nowMs::get);
+        permit.grantWithoutEnd(1);
+        forwarding.onPromotion();
+        RemotingCommand toLate = request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late");
+        RemotingCommand toGone = request(RequestCode.SEND_REPLY_MESSAGE, "properties", "REPLY_TO_CLIENT\1gone");
+
+        assertNull(replies.processRequest(client, toGone));
+        assertNull(replies.processRequest(client, toLate));
+        registered.add("late");
+        assertSame(toLate, next(servedHere));
+        nowMs.set(EarlyReplies.HOLD_MS);
+        assertSame(toGone, next(servedHere));
+
+        nowMs.set(RELAY_MS);
+        assertNotNull(replies.processRequest(client, toGone), "long after the promotion");
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Surrounds a router with a client, a local processor, a master and a clock that the test controls. */
 @NullMarked
-abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
+abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestProcessor {
     static final String MASTER = "10.0.0.2:10911";
     static final long RELAY_MS = 35_000;
     static final int REFUSED = ResponseCode.SERVICE_NOT_AVAILABLE;
@@ -39,16 +39,8 @@ abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
     final BlockingQueue<RemotingCommand> servedHere = new LinkedBlockingQueue<>();
     final BlockingQueue<Forwarded> forwarded = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> lookups = new LinkedBlockingQueue<>();
-    final ClientForwarding forwarding = new ClientForwarding(
-            this,
-            writes::mayBegin,
-            (client, request, broker, timeoutMs) -> {
-                Forwarded sent = new Forwarded(request, broker, new CompletableFuture<>());
-                forwarded.add(sent);
-                return sent.response();
-            },
-            RELAY_MS,
-            nowMs::get);
+    final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
+    final ClientForwarding forwarding = new ClientForwarding(this, writes::mayBegin, this, RELAY_MS, nowMs::get);
     final RequestRouter router = forwarding.router(writes);
     final ChannelHandlerContext client = new EmbeddedChannel(new ChannelInboundHandlerAdapter()) {
         @Override
@@ -71,7 +63,7 @@ abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
     }
 
     void follow(boolean responds) {
-        followed = Optional.of(new FollowedMaster(MASTER, responds));
+        followed = Optional.of(new FollowedMaster(MASTER, responds, true));
     }
 
     /** @param fields names and values in turn */
@@ -154,5 +146,18 @@ abstract class RoutingFixture implements RoutedBroker, NettyRequestProcessor {
     @Override
     public void wakePolls() {
         sweeps.incrementAndGet();
+    }
+
+    @Override
+    public CompletableFuture<RemotingCommand> forward(
+            ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs) {
+        Forwarded sent = new Forwarded(request, broker, new CompletableFuture<>());
+        forwarded.add(sent);
+        return sent.response();
+    }
+
+    @Override
+    public void withdrawPolls(ChannelHandlerContext client, String broker) {
+        withdrawnFrom.add(broker);
     }
 }

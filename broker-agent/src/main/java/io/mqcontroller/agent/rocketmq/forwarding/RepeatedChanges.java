@@ -1,0 +1,84 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.rocketmq.tables.ConfirmationHook;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a master confirm a change of users or ACLs that it has just made for another replica. {@code mqadmin -c} sends the change to every
+ * replica, slaves forward it, and RocketMQ rejects the second creation of a user or deletion of an ACL. For any thread.
+ */
+@NullMarked
+public final class RepeatedChanges {
+    /** Longer than {@code mqadmin} needs for all brokers of a cluster. */
+    static final long REMEMBERED_MS = 60_000;
+
+    private static final int MAX_REMEMBERED = 1_000;
+
+    private final LongSupplier nowMs;
+    private final Deque<Made> made = new ArrayDeque<>();
+
+    /** @param subject names the body by a digest, because it can hold a password */
+    private record Made(String subject, boolean forwarded, long atMs) {}
+
+    /** @param nowMs a monotonic clock */
+    public RepeatedChanges(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    public NettyRequestProcessor around(NettyRequestProcessor local) {
+        return new NettyRequestProcessor() {
+            @Override
+            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
+                    throws Exception {
+                RemotingCommand response = local.processRequest(ctx, request);
+                if (response != null) {
+                    onResponse(request, response);
+                }
+                return response;
+            }
+
+            @Override
+            public boolean rejectRequest() {
+                return local.rejectRequest();
+            }
+        };
+    }
+
+    private synchronized void onResponse(RemotingCommand request, RemotingCommand response) {
+        Made now = new Made(subjectOf(request), ProxyForwarder.isForwarded(request), nowMs.getAsLong());
+        made.removeIf(earlier -> now.atMs() - earlier.atMs() > REMEMBERED_MS);
+        if (response.getCode() == ResponseCode.SUCCESS) {
+            made.add(now);
+            if (made.size() > MAX_REMEMBERED) {
+                made.remove();
+            }
+        } else if (ConfirmationHook.isAlreadyMade(request, response)
+                && made.stream()
+                        .anyMatch(earlier ->
+                                earlier.subject().equals(now.subject()) && (earlier.forwarded() || now.forwarded()))) {
+            response.setCode(ResponseCode.SUCCESS);
+            response.setRemark(null);
+        }
+    }
+
+    private static String subjectOf(RemotingCommand request) {
+        return Stream.of("username", "subject", "policyType", "resource")
+                .map(name -> RequestKind.field(request, name))
+                .collect(Collectors.joining(
+                        "\n",
+                        request.getCode() + "\n",
+                        "\n" + UUID.nameUUIDFromBytes(Objects.requireNonNullElse(request.getBody(), new byte[0]))));
+    }
+}

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides which slaves leave a master's SyncStateSet, and when they may return. One instance serves one masterEpoch.
  *
- * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves
- * much sooner. It is measured against the other members, not against the master, so a slow or isolated master finds no straggler, and
+ * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves much sooner, whether it delays the commit log or the broker metadata. It is measured against the other members, not against the master, so a slow or isolated master finds no straggler, and
  * enough members always remain. A member in another zone is also measured against the best such member, so one of those remains.
  *
  * <p>A master that reaches too few slaves, although the controllers receive their heartbeats, is isolated. It evicts none of them,
@@ -89,23 +89,42 @@ final class Evictions {
     private void compareSlaves() {
         if (shared.nowMs - observedMs > limitMs / SAMPLES_PER_LIMIT + LATE_SAMPLE_MS) {
             // This process was held up, so a confirmation may be waiting in a socket.
-            straggling.values().forEach(Straggling::restartMeasurement);
+            straggling.values().forEach(slave -> slave.restartMeasurement(shared.nowMs));
         }
         long target = evictsStragglers()
                 ? CommitRule.offsetWithCopies(floor(), shared.report.maxOffset(), offsetsOf(members))
                 : CommitRule.NOTHING;
         List<Long> remote = remoteMembers();
         long remoteTarget = Math.min(target, offsetsOf(remote).stream().reduce(CommitRule.NOTHING, Math::max));
-        watches.forEach((id, watch) -> straggling(id)
-                .observe(watch.confirmedOffset(), remote.contains(id) ? remoteTarget : target, shared.nowMs));
+        long usualLagMs = evictsStragglers() ? metadataLagOfBest(floor() - 1, members) : Long.MAX_VALUE;
+        long remoteLagMs = Math.max(usualLagMs, metadataLagOfBest(1, remote));
+        watches.forEach((id, watch) -> {
+            boolean isRemote = remote.contains(id);
+            straggling(id)
+                    .observe(
+                            watch.confirmedOffset(),
+                            isRemote ? remoteTarget : target,
+                            watch.metadataLagMs() - (isRemote ? remoteLagMs : usualLagMs),
+                            shared.nowMs);
+        });
+    }
+
+    /** The lag that this many of the slaves do not exceed. */
+    private long metadataLagOfBest(int count, List<Long> slaves) {
+        return comparable(slaves)
+                .mapToLong(SlaveWatch::metadataLagMs)
+                .sorted()
+                .skip(count - 1L)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     private List<Long> offsetsOf(List<Long> slaves) {
-        return slaves.stream()
-                .map(this::watch)
-                .filter(watch -> watch.isConnected() && !watch.hasOtherData())
-                .map(SlaveWatch::confirmedOffset)
-                .toList();
+        return comparable(slaves).map(SlaveWatch::confirmedOffset).toList();
+    }
+
+    private Stream<SlaveWatch> comparable(List<Long> slaves) {
+        return slaves.stream().map(this::watch).filter(watch -> watch.isConnected() && !watch.hasOtherData());
     }
 
     private List<Long> remoteMembers() {

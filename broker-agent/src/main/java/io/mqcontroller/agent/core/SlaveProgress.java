@@ -10,9 +10,22 @@ package io.mqcontroller.agent.core;
  * @param hasTables whether it has what the master keeps beside the log, above all how far consumers have read, as it
  *     was when writes were paused last; true for a slave that can't tell
  * @param messagesBehind how many messages it has not confirmed; -1: they are not counted
+ * @param metadataLagMs how long it has lacked a change of broker metadata that a client has waited for; 0: it lacks none
  */
 public record SlaveProgress(
-        long brokerId, boolean connected, long ackOffset, boolean learner, boolean hasTables, long messagesBehind) {
+        long brokerId,
+        boolean connected,
+        long ackOffset,
+        boolean learner,
+        boolean hasTables,
+        long messagesBehind,
+        long metadataLagMs) {
+    /** The progress on a broker whose clients never wait for metadata. */
+    public SlaveProgress(
+            long brokerId, boolean connected, long ackOffset, boolean learner, boolean hasTables, long messagesBehind) {
+        this(brokerId, connected, ackOffset, learner, hasTables, messagesBehind, 0);
+    }
+
     /** The progress on a broker that keeps nothing beside its log, and does not count messages. */
     public SlaveProgress(long brokerId, boolean connected, long ackOffset, boolean learner) {
         this(brokerId, connected, ackOffset, learner, true, -1);

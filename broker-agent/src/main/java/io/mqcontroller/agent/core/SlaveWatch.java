@@ -15,11 +15,14 @@ final class SlaveWatch {
     private long markOffset;
     private long markMs;
     private long gapSinceMs = SharedState.NEVER;
+    private long metadataLagMs;
+    private long metadataCaughtUpMs;
     /** Where the master's log ended when the slave claimed to have more; else {@link #NOT_AHEAD}. */
     private long aheadOf = NOT_AHEAD;
 
     SlaveWatch(long nowMs, long masterOffset) {
         caughtUpMs = nowMs;
+        metadataCaughtUpMs = nowMs;
         markMs = nowMs;
         markOffset = masterOffset;
     }
@@ -36,6 +39,8 @@ final class SlaveWatch {
             stalledSinceMs = nowMs;
         }
         confirmedOffset = progress.ackOffset();
+        metadataLagMs = progress.metadataLagMs();
+        metadataCaughtUpMs = nowMs - metadataLagMs;
         if (progress.ackOffset() > masterOffset) {
             aheadOf = Math.min(aheadOf, masterOffset);
         } else if (progress.ackOffset() <= aheadOf) {
@@ -81,6 +86,11 @@ final class SlaveWatch {
         return stalledSinceMs == NOT_STALLED ? 0 : nowMs - stalledSinceMs;
     }
 
+    /** See {@link SlaveProgress#metadataLagMs}. */
+    long metadataLagMs() {
+        return metadataLagMs;
+    }
+
     long behindMs(long nowMs) {
         return nowMs - caughtUpMs;
     }
@@ -90,7 +100,7 @@ final class SlaveWatch {
         if (hasOtherData()) {
             return SharedState.NEVER;
         }
-        long dueMs = caughtUpMs + settings.haMaxTimeSlaveNotCatchupMs();
+        long dueMs = Math.min(caughtUpMs, metadataCaughtUpMs) + settings.haMaxTimeSlaveNotCatchupMs();
         return isConnected() ? dueMs : Math.min(dueMs, gapSinceMs + settings.haConnectionLossGraceMs());
     }
 }

@@ -12,6 +12,8 @@ final class Straggling {
     private final long limitMs;
     private long lackedOffset = CommitRule.NOTHING;
     private long lackedSinceMs;
+    private long metadataLagMs;
+    private long measuredSinceMs = SharedState.NEVER;
     private int evictions;
     private long readmissionMs = SharedState.NEVER;
 
@@ -19,8 +21,12 @@ final class Straggling {
         this.limitMs = limitMs;
     }
 
-    /** @param target what enough other members have confirmed */
-    void observe(long confirmed, long target, long nowMs) {
+    /**
+     * @param target what enough other members have confirmed
+     * @param metadataLagMs how much longer than enough other members it has lacked a change that a client waits for
+     */
+    void observe(long confirmed, long target, long metadataLagMs, long nowMs) {
+        this.metadataLagMs = metadataLagMs;
         if (confirmed >= target) {
             lackedOffset = CommitRule.NOTHING;
         } else if (confirmed >= lackedOffset) {
@@ -32,7 +38,8 @@ final class Straggling {
         }
     }
 
-    void restartMeasurement() {
+    void restartMeasurement(long nowMs) {
+        measuredSinceMs = nowMs;
         lackedOffset = CommitRule.NOTHING;
     }
 
@@ -41,7 +48,8 @@ final class Straggling {
     }
 
     boolean isOverdue(long nowMs) {
-        return lags() && nowMs - lackedSinceMs >= limitMs;
+        return (lags() && nowMs - lackedSinceMs >= limitMs)
+                || (metadataLagMs > 0 && metadataLagMs >= limitMs && nowMs - limitMs >= measuredSinceMs);
     }
 
     /** A repeated request for the same eviction counts once. */

@@ -171,7 +171,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
                         acked,
                         slave.isAsyncLearner(),
                         tables.has(slave.getSlaveId()),
-                        messages.from(Math.max(0, acked))));
+                        messages.from(Math.max(0, acked)),
+                        tables.lagMs(slave.getSlaveId())));
             }
         }
         return slaves;
@@ -275,6 +276,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         CommitRule rule = replication.ruleFor(members, recorded);
         held.onSyncStateSet(rule.hasMinimum());
         replication.commitBy(rule);
+        tables.onMembersChanged();
     }
 
     @Override

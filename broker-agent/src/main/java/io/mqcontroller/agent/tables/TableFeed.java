@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +41,9 @@ public final class TableFeed {
     private final Map<Long, Long> confirmed = new ConcurrentHashMap<>();
     private final Map<Long, Poll> polls = new HashMap<>();
     private final Deque<Waiter> waiters = new ArrayDeque<>();
+
+    /** The oldest awaited change that each slave lacks. It stays here after its client has given up. */
+    private final Map<Long, Waiter> oldestLacked = new ConcurrentHashMap<>();
     /** The newest revision that a caller was told to be replicated. */
     private long promised;
 
@@ -52,7 +56,7 @@ public final class TableFeed {
 
     private record Poll(EntryProtocol.Request request, CompletableFuture<EntryProtocol.Page> response, long atNanos) {}
 
-    private record Waiter(long number, CompletableFuture<Void> done) {}
+    private record Waiter(long number, CompletableFuture<Void> done, long sinceNanos) {}
 
     private interface Step {
         void run() throws IOException;
@@ -126,7 +130,7 @@ public final class TableFeed {
         return submit(done, () -> {
             record.run();
             publish();
-            waiters.add(new Waiter(replica.number(), done));
+            waiters.add(new Waiter(replica.number(), done, System.nanoTime()));
             advance();
         });
     }
@@ -134,7 +138,7 @@ public final class TableFeed {
     /** Blocks until this entry is on this broker's disk. */
     public void store(String key) throws IOException {
         replica.record(key, context.epoch().getAsLong());
-        submit(new CompletableFuture<>(), this::advance);
+        recheck();
         replica.sync();
     }
 
@@ -160,6 +164,17 @@ public final class TableFeed {
     /** Whether this slave has every change that was reported as replicated. */
     public synchronized boolean hasPromised(long slave) {
         return has(slave, promised);
+    }
+
+    /** How long this slave has lacked a change that a client has waited for; 0: it lacks none. */
+    public long lagMs(long slave) {
+        Waiter oldest = oldestLacked.get(slave);
+        return oldest == null ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - oldest.sinceNanos());
+    }
+
+    /** To be called when changes wait for other slaves than before. */
+    public void recheck() {
+        submit(new CompletableFuture<>(), this::advance);
     }
 
     private boolean has(long slave, long number) {
@@ -231,6 +246,26 @@ public final class TableFeed {
                         || promise(waiters.getFirst().number()))) {
             term.requireCurrent();
             waiters.removeFirst().done().complete(null);
+        }
+        trackLag();
+    }
+
+    private void trackLag() {
+        if (waiters.isEmpty() && oldestLacked.isEmpty()) {
+            return;
+        }
+        Set<Long> awaited = context.slaves().awaited();
+        oldestLacked
+                .entrySet()
+                .removeIf(lacked -> !awaited.contains(lacked.getKey())
+                        || has(lacked.getKey(), lacked.getValue().number()));
+        for (long slave : awaited) {
+            if (!waiters.isEmpty() && !has(slave, waiters.getLast().number()) && !oldestLacked.containsKey(slave)) {
+                waiters.stream()
+                        .filter(waiter -> !has(slave, waiter.number()))
+                        .findFirst()
+                        .ifPresent(waiter -> oldestLacked.put(slave, waiter));
+            }
         }
     }
 

@@ -39,6 +39,28 @@ class EvictionsTest {
     }
 
     @Test
+    void aSlaveThatDelaysMetadataIsAStragglerWithoutAnySend() {
+        assertEquals(ids(1, 2, 3), delayMetadata(0, 300));
+        assertEquals(ids(1, 2), delayMetadata(0, 500));
+    }
+
+    @Test
+    void slavesThatAllDelayMetadataHaveTheFullTime() {
+        assertEquals(ids(1, 2, 3), delayMetadata(14_000, 14_100));
+        assertEquals(ids(1, 2), delayMetadata(14_900, 15_000));
+    }
+
+    /** Returns the set that the master wants. */
+    private Set<Long> delayMetadata(long secondMs, long thirdMs) {
+        agent.slaves = List.of(
+                new SlaveProgress(2, true, agent.maxOffset, false, true, -1, secondMs),
+                new SlaveProgress(3, true, agent.maxOffset, false, true, -1, thirdMs));
+        return agent.after(STEP_MS).asks(AlterSyncStateSet.class)
+                ? agent.request(AlterSyncStateSet.class).newSet()
+                : agent.core.status().confirmed().members();
+    }
+
+    @Test
     void aStragglerStaysWithoutAllAckOrIfTheMinimumNeedsIt() {
         agent.minimum = 3;
         assertEquals(ids(1, 2, 3), write(3_000, 2));

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.tables;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -187,6 +188,26 @@ class TableReplicationTest {
             node.restart();
             assertEquals(Map.of("k", "v"), node.memory);
         }
+    }
+
+    @Test
+    void aSlaveLagsFromTheFirstAwaitedChangeThatItLacksUntilItHasIt() throws IOException {
+        TableFeed master = a.lead();
+        b.follow(master);
+        c.follow(master);
+        members.addAll(Set.of(1L, 2L, 3L));
+        a.put("k", "v");
+        CompletableFuture<Void> abandoned = master.replicated(PATIENCE_MS);
+        b.follow(master);
+        abandoned.cancel(false);
+        master.stored(PATIENCE_MS).join();
+
+        await().until(() -> master.lagMs(3) > 0);
+        assertEquals(0, master.lagMs(2));
+
+        c.follow(master);
+        master.stored(PATIENCE_MS).join();
+        assertEquals(0, master.lagMs(3));
     }
 
     @Test

@@ -225,6 +225,16 @@ public final class BrokerTables {
         return server.has(brokerId) && feeds().allMatch(feed -> feed.hasHandOver(brokerId));
     }
 
+    /** How long this slave has lacked a change that a client has waited for. Does not block. */
+    public long lagMs(long brokerId) {
+        return feeds().mapToLong(feed -> feed.lagMs(brokerId)).max().orElse(0);
+    }
+
+    /** Confirms the changes that have waited only for a former member. Does not block. */
+    public void onMembersChanged() {
+        feeds().forEach(TableFeed::recheck);
+    }
+
     /** See {@link SlaveRoster#onConnected}. */
     public void onConnected(long brokerId, Object connection) {
         slaves.onConnected(brokerId, connection);

@@ -193,6 +193,7 @@ public final class CompatibilityTable {
                 LITE_POP_POLLING, "wakeUp", "(" + type("broker/longpolling/PopRequest") + ")Z", Trait.LITE_TOPICS),
         QUEUE_LOCKS(LOCKS, "mqLockTable", "Ljava/util/concurrent/ConcurrentMap;"),
         LOCK_HOLDER(LOCKS + "$LockEntry", "clientId", STRING),
+        LOCK_RENEWED(LOCKS + "$LockEntry", "lastUpdateTimestamp", "J"),
         LOCK_EXPIRED(LOCKS + "$LockEntry", "isExpired", "()Z"),
         FIFO_BATCHES(BROKER, "consumerOrderInfoManager", Requirement.ANY_TYPE),
         LITE_BATCHES(LITE_POP_PROCESSOR, "consumerOrderInfoManager", Requirement.ANY_TYPE, Trait.LITE_TOPICS),

@@ -19,8 +19,23 @@ public final class LockInternals {
     }
 
     public static Optional<String> holderOf(RebalanceLockManager manager, String group, MessageQueue queue) {
-        return Optional.ofNullable(locks(manager).getOrDefault(group, Map.of()).get(queue))
-                .filter(lock -> !(Boolean) HiddenAccess.resultOf(Hidden.LOCK_EXPIRED, lock))
-                .map(lock -> (String) HiddenAccess.get(Hidden.LOCK_HOLDER, lock));
+        return validLock(manager, group, queue).map(lock -> (String) HiddenAccess.get(Hidden.LOCK_HOLDER, lock));
+    }
+
+    /** The time since the lock's last renewal. RocketMQ measures it by the wall clock. */
+    public static Optional<Long> ageMs(RebalanceLockManager manager, String group, MessageQueue queue) {
+        return validLock(manager, group, queue)
+                .map(lock -> System.currentTimeMillis() - (long) HiddenAccess.get(Hidden.LOCK_RENEWED, lock));
+    }
+
+    public static void setAge(RebalanceLockManager manager, String group, MessageQueue queue, long ageMs) {
+        validLock(manager, group, queue)
+                .ifPresent(lock -> HiddenAccess.set(Hidden.LOCK_RENEWED, lock, System.currentTimeMillis() - ageMs));
+    }
+
+    private static Optional<Object> validLock(RebalanceLockManager manager, String group, MessageQueue queue) {
+        return Optional.<Object>ofNullable(
+                        locks(manager).getOrDefault(group, Map.of()).get(queue))
+                .filter(lock -> !(Boolean) HiddenAccess.resultOf(Hidden.LOCK_EXPIRED, lock));
     }
 }

@@ -7,6 +7,7 @@ import io.mqcontroller.agent.rocketmq.tables.ReplicatedTable;
 import io.mqcontroller.agent.tables.Table;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,17 +44,23 @@ public final class ConsumerClaims {
     private final BrokerController broker;
     private final Map<StandbyTable, ReplicatedTable> tables = new LinkedHashMap<>();
     private final QueueLockTable locks;
+    private final LockAgeTable lockAges;
     private final FifoTable fifo;
     private final Optional<FifoTable> liteFifo;
     private final Optional<LiteSubscriptionTable> liteSubscriptions;
 
     /** @param keys finds the changed entries from the body of the response */
-    private record Change(StandbyTable table, Function<byte[], List<String>> keys) {}
+    private record Change(List<StandbyTable> tables, Function<byte[], List<String>> keys) {
+        Change(StandbyTable table, Function<byte[], List<String>> keys) {
+            this(List.of(table), keys);
+        }
+    }
 
     public ConsumerClaims(BrokerController broker, Function<Table<?>, ReplicatedTable> replication) {
         this.broker = broker;
         boolean lite = broker.getMessageStoreConfig().isEnableLmq();
         locks = new QueueLockTable(broker.getRebalanceLockManager());
+        lockAges = new LockAgeTable(broker.getRebalanceLockManager(), locks);
         fifo = fifoTable("fifoBatches", FifoBatches.of(broker), broker);
         liteFifo = FifoBatches.ofLiteTopics(broker)
                 .filter(any -> lite)
@@ -61,6 +68,7 @@ public final class ConsumerClaims {
         liteSubscriptions = LiteSubscriptions.of(broker).filter(any -> lite).map(LiteSubscriptionTable::new);
         Consumer<StandbyTable> add = table -> tables.put(table, replication.apply(table));
         add.accept(locks);
+        add.accept(lockAges);
         add.accept(fifo);
         liteFifo.ifPresent(add);
         liteSubscriptions.ifPresent(add);
@@ -82,7 +90,8 @@ public final class ConsumerClaims {
 
     /** To be called before the broker replicates metadata from a master. */
     public void follow() {
-        tables.keySet().forEach(StandbyTable::follow);
+        // A table may depend on the live entries of an earlier one.
+        new ArrayDeque<>(tables.keySet()).descendingIterator().forEachRemaining(StandbyTable::follow);
     }
 
     /** Wraps RocketMQ's processor for pops, acknowledgements or claims. */
@@ -114,8 +123,10 @@ public final class ConsumerClaims {
     }
 
     private CompletableFuture<Void> replicate(Change change, byte[] responseBody) {
-        CompletableFuture<Void> replicated = Objects.requireNonNull(tables.get(change.table()))
-                .replicated(change.keys().apply(responseBody));
+        List<String> keys = change.keys().apply(responseBody);
+        CompletableFuture<Void> replicated = CompletableFuture.allOf(change.tables().stream()
+                .map(table -> Objects.requireNonNull(tables.get(table)).replicated(keys))
+                .toArray(CompletableFuture<?>[]::new));
         return broker.getMessageStoreConfig().isAllAckInSyncStateSet()
                 ? replicated
                 : CompletableFuture.completedFuture(null);
@@ -137,7 +148,7 @@ public final class ConsumerClaims {
                 request.getCode() == RequestCode.BATCH_ACK_MESSAGE ? ofBatchAck(request) : ofAck(request, topic, group);
             case CLAIM ->
                 request.getCode() == RequestCode.LOCK_BATCH_MQ || request.getCode() == RequestCode.UNLOCK_BATCH_MQ
-                        ? Optional.of(new Change(locks, body -> lockKeys(request)))
+                        ? Optional.of(new Change(List.of(locks, lockAges), body -> lockKeys(request)))
                         : liteSubscriptions.map(
                                 table -> new Change(table, body -> LiteSubscriptions.clientsIn(request)));
             default -> Optional.empty();

@@ -10,8 +10,7 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps each locked queue to its orderly consumer. A promotion renews all locks, so that neither renewals nor clocks need to be
- * replicated.
+ * Maps each locked queue to its orderly consumer. {@link LockAgeTable} has the rest of a lock.
  */
 final class QueueLockTable extends StandbyTable {
     private final RebalanceLockManager locks;
@@ -26,7 +25,7 @@ final class QueueLockTable extends StandbyTable {
                 SEPARATOR, Integer.toString(queue.getQueueId()), queue.getTopic(), queue.getBrokerName(), group);
     }
 
-    private static MessageQueue queueOf(String[] key) {
+    static MessageQueue queueOf(String[] key) {
         return new MessageQueue(key[1], key[2], Integer.parseInt(key[0]));
     }
 

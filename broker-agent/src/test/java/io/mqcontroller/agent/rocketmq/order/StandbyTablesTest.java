@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
+import io.mqcontroller.agent.rocketmq.compat.LockInternals;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.mqcontroller.agent.tables.Table;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.broker.BrokerController;
@@ -95,5 +99,43 @@ class StandbyTablesTest {
     private FifoTable fifo(BrokerController broker) {
         return new FifoTable(
                 "fifo", FifoBatches.of(broker), broker.getConsumerOffsetManager(), (topic, queue) -> 100, () -> nowMs);
+    }
+
+    @Test
+    void aLockKeepsItsAgeThroughRoleChanges() {
+        ConsumerTables first = new ConsumerTables(master);
+        ConsumerTables second = new ConsumerTables(slave);
+        first.claims.lead();
+        master.getRebalanceLockManager().tryLock("g", QUEUE, "dead");
+        LockInternals.setAge(master.getRebalanceLockManager(), "g", QUEUE, 20_000);
+
+        first.handOverTo(second);
+        second.handOverTo(first);
+
+        assertTrue(LockInternals.ageMs(master.getRebalanceLockManager(), "g", QUEUE)
+                        .orElseThrow()
+                >= 20_000);
+        assertFalse(master.getRebalanceLockManager().tryLock("g", QUEUE, "next"));
+    }
+
+    private static final class ConsumerTables {
+        final List<Table<?>> tables = new ArrayList<>();
+        final ConsumerClaims claims;
+
+        @SuppressWarnings("NullAway") // No request is served, so no table needs its replication.
+        ConsumerTables(BrokerController broker) {
+            claims = new ConsumerClaims(broker, table -> {
+                tables.add(table);
+                return null;
+            });
+        }
+
+        void handOverTo(ConsumerTables next) {
+            claims.follow();
+            for (int i = 0; i < tables.size(); i++) {
+                ((StandbyTable) tables.get(i)).entries().forEach(next.tables.get(i)::put);
+            }
+            next.claims.lead();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.runtime.AgentFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -9,7 +10,7 @@ import java.nio.file.Path;
  */
 final class Heart implements AutoCloseable {
     private final Runnable whenRevoked;
-    private final Thread thread = new Thread(this::beat, "mqagent-pulse");
+    private final Thread thread = new Thread(AgentFailure.ifEnds(this::beat), "mqagent-pulse");
     /** Null: nobody has listened yet. */
     private volatile Pulse pulse;
 

@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.mqcontroller.agent.kubernetes.KubernetesApi.Resource;
 import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.MovingAddress;
 import io.mqcontroller.agent.spi.AgentListener;
@@ -66,7 +67,7 @@ public final class MasterService implements MovingAddress {
 
     void start(long periodMs) {
         thread.execute(this::warmUp);
-        thread.scheduleWithFixedDelay(this::check, periodMs, periodMs, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.ifEnds(this::check), periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /** Loads TLS and JSON, and reveals a missing permission, before a failover depends on them. */

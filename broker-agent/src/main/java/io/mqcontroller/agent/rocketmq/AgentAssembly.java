@@ -38,6 +38,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.replication.StoreSetup;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.Durability;
@@ -335,14 +336,19 @@ final class AgentAssembly {
     }
 
     void schedulePeriodicTasks() {
-        ScheduledExecutorService timer = broker.getScheduledExecutorService();
-        timer.scheduleWithFixedDelay(roles::connectNow, CONNECT_PERIOD_MS, CONNECT_PERIOD_MS, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(losses::removeExpired, 1, 1, TimeUnit.HOURS);
-        timer.scheduleWithFixedDelay(replication::disconnectOvertakenSlaves, 1, 1, TimeUnit.SECONDS);
-        timer.scheduleWithFixedDelay(replication::disconnectRemovedSlaves, 1, 1, TimeUnit.SECONDS);
-        timer.scheduleWithFixedDelay(this::checkRebuild, 1, 1, TimeUnit.SECONDS);
+        repeat(roles::connectNow, CONNECT_PERIOD_MS);
+        repeat(losses::removeExpired, TimeUnit.HOURS.toMillis(1));
+        repeat(replication::disconnectOvertakenSlaves, 1_000);
+        repeat(replication::disconnectRemovedSlaves, 1_000);
+        repeat(this::checkRebuild, 1_000);
         smallFiles.start();
         certificates.start(broker);
+    }
+
+    private void repeat(Runnable task, long periodMs) {
+        broker.getScheduledExecutorService()
+                .scheduleWithFixedDelay(
+                        AgentFailure.ifBreaks(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     private void checkRebuild() {

@@ -1,25 +1,33 @@
 package io.mqcontroller.agent.rocketmq;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import java.lang.management.ManagementFactory;
 
 /**
  * Extends {@code -XX:+ExitOnOutOfMemoryError} to memory outside the heap and to threads that can't be made, for which the JVM ends only
  * the thread that asked. RocketMQ starts none of its threads anew: a master would go on with its heartbeats, and never serve a slave
  * again, or fill a queue.
+ *
+ * <p>It also ends the process at an {@link AgentFailure}.
  */
 final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler {
     /** The JVM's own. */
     private static final int EXIT_CODE = 3;
 
+    private static final int EXIT_AGENT_FAILED = 70;
+
     @Override
     public void uncaughtException(Thread thread, Throwable cause) {
         System.err.print("Exception in thread \"" + thread.getName() + "\" ");
         cause.printStackTrace(System.err);
+        // As after a kill: a graceful stop needs threads, memory and the agent.
         if (cause instanceof OutOfMemoryError && isWanted()) {
             System.err.println("mqbroker: exiting because it is out of memory: " + cause.getMessage());
-            // As after a kill: an orderly stop needs threads and memory.
             Runtime.getRuntime().halt(EXIT_CODE);
+        } else if (cause instanceof AgentFailure) {
+            System.err.println("mqbroker: exiting because " + cause.getMessage());
+            Runtime.getRuntime().halt(cause.getCause() instanceof OutOfMemoryError ? EXIT_CODE : EXIT_AGENT_FAILED);
         }
     }
 

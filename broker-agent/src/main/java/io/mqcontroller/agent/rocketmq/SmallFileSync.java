@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,7 +19,7 @@ final class SmallFileSync {
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::sync, 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.ifBreaks(this::sync, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
     }
 
     void syncSoon() {

@@ -119,7 +119,7 @@ public final class BrokerAgent {
                 new ActionExecutor.Parts(config, link, replica, permit, clock, peers, disk, listener),
                 this::tell,
                 stopped::countDown);
-        thread = new Thread(this::run, "mqagent");
+        thread = new Thread(AgentFailure.ifEnds(this::run), "mqagent");
         thread.setDaemon(true);
     }
 
@@ -140,9 +140,10 @@ public final class BrokerAgent {
         String checkCode = config.settings().address() + ";" + System.currentTimeMillis();
         tell(new AgentEvent.Started(identity, checkCode, controllers.now(), report()));
         thread.start();
-        disk.scheduleWithFixedDelay(probe, PROBE_PERIOD_MS, PROBE_PERIOD_MS, TimeUnit.MILLISECONDS);
         disk.scheduleWithFixedDelay(
-                () -> tell(new AgentEvent.ControllersResolved(controllers.now())),
+                AgentFailure.ifEnds(probe), PROBE_PERIOD_MS, PROBE_PERIOD_MS, TimeUnit.MILLISECONDS);
+        disk.scheduleWithFixedDelay(
+                AgentFailure.ifBreaks(() -> tell(new AgentEvent.ControllersResolved(controllers.now())), listener),
                 resolvePeriodMs,
                 resolvePeriodMs,
                 TimeUnit.MILLISECONDS);
@@ -234,12 +235,14 @@ public final class BrokerAgent {
                 step(next);
             } catch (InterruptedException e) {
                 // The agent ends, or the thread was woken for nothing.
-            } catch (Throwable e) {
+            } catch (RuntimeException | Error e) {
                 // A core that has failed half-way can't be trusted with a permit; what was granted runs out by itself.
                 failed = true;
                 executor.fenceForGood();
                 listener.warn("the agent failed; the broker is fenced until it is restarted", e);
-                return;
+                if (!ended) {
+                    throw e;
+                }
             }
         }
     }

@@ -82,7 +82,8 @@ public final class MasterAddress implements MovingAddress {
     /** From now on the address is only where it belongs. */
     @Override
     public void start() {
-        thread.scheduleWithFixedDelay(this::look, 0, AddressPlacement.LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+                AgentFailure.ifEnds(this::look), 0, AddressPlacement.LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.truncation;
 
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.TruncationHandler;
 import io.mqcontroller.agent.spi.AgentListener;
@@ -63,7 +64,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::poll, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.ifEnds(this::poll), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Whether the tail in this directory is known to be harmless, resent or dismissed. Any thread. */

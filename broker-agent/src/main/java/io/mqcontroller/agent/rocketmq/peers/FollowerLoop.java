@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,9 @@ public final class FollowerLoop {
 
     /** @param onFailure is called on the loop's thread after each failed round */
     public void start(Round round, Consumer<Throwable> onFailure) {
-        BrokerAgent.daemons(threadName).newThread(() -> run(round, onFailure)).start();
+        BrokerAgent.daemons(threadName)
+                .newThread(AgentFailure.ifEnds(() -> run(round, onFailure)))
+                .start();
     }
 
     /** Ends the current pause, or the next one if a round is running. */

@@ -184,7 +184,7 @@ public final class Companion implements AutoCloseable {
                 : Optional.empty();
         // Only after the lookup, because the companion may exit as soon as this file is gone.
         Files.delete(processFile);
-        if (previous.isPresent() && !awaitFree(port)) {
+        if (previous.isPresent() && !ClientPorts.addressesOf(port).stream().allMatch(Companion::awaitFree)) {
             previous.get().destroyForcibly();
         }
         return previous.isPresent();

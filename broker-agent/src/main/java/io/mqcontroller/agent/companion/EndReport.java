@@ -11,6 +11,7 @@ import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.GroupView;
+import io.mqcontroller.proto.controller.Redundancy;
 import io.mqcontroller.proto.controller.ReplicaView;
 import io.mqcontroller.proto.controller.ServerFrame;
 import java.util.List;
@@ -31,6 +32,10 @@ public final class EndReport implements AutoCloseable {
     private final Map<String, Line> lines = new ConcurrentHashMap<>();
 
     private GroupView newest = GroupView.getDefaultInstance();
+
+    /** Empty before the first response, and if the leader is too old to assess that. */
+    private Optional<Boolean> dispensable = Optional.empty();
+
     private volatile ClientFrame request = ClientFrame.getDefaultInstance();
 
     public EndReport(LastWill will, ControllerAccess access) {
@@ -59,10 +64,11 @@ public final class EndReport implements AutoCloseable {
         unsent.send();
         ServerFrame answer = ServerFrame.newBuilder()
                 .setGroup(GroupReply.newBuilder()
-                        .setGroup(GroupView.newBuilder().addReplicas(ReplicaView.getDefaultInstance())))
+                        .setGroup(GroupView.newBuilder().addReplicas(ReplicaView.getDefaultInstance()))
+                        .setRedundancy(Redundancy.newBuilder().addDispensable(1)))
                 .build();
         try {
-            unsent.take(ServerFrame.parseFrom(answer.toByteArray()).getGroup().getGroup());
+            unsent.take(ServerFrame.parseFrom(answer.toByteArray()).getGroup());
         } catch (InvalidProtocolBufferException impossible) {
             throw new AssertionError(impossible);
         }
@@ -121,9 +127,17 @@ public final class EndReport implements AutoCloseable {
                         .findFirst();
     }
 
-    private synchronized void take(GroupView view) {
-        if (view.getMasterEpoch() >= newest.getMasterEpoch()) {
-            newest = view;
+    /** Whether the leader has said that the group accepts writes without the broker; empty if it has not said. */
+    public synchronized Optional<Boolean> isDispensable() {
+        return dispensable;
+    }
+
+    private synchronized void take(GroupReply reply) {
+        if (reply.getGroup().getMasterEpoch() >= newest.getMasterEpoch()) {
+            newest = reply.getGroup();
+            dispensable = reply.hasRedundancy()
+                    ? Optional.of(reply.getRedundancy().getDispensableList().contains(will.brokerId()))
+                    : Optional.empty();
         }
     }
 
@@ -152,7 +166,7 @@ public final class EndReport implements AutoCloseable {
         @Override
         public void received(ServerFrame frame) {
             if (frame.hasGroup()) {
-                take(frame.getGroup().getGroup());
+                take(frame.getGroup());
             }
         }
 

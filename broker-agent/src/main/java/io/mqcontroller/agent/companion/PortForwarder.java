@@ -11,22 +11,24 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Accepts connections at a port and forwards their bytes to another address, behind a {@link ProxyHeader} that names the client.
+ * Accepts connections at some ports and forwards their bytes to another address, behind a {@link ProxyHeader} that names the client.
  * Connections that arrive before that address is known wait for it. Requests between agents are not forwarded. One thread.
  */
 public final class PortForwarder implements AutoCloseable {
     /** Clients wait three seconds for an answer. */
-    private static final long WAIT_MS = 2_500;
+    public static final long WAIT_MS = 2_500;
 
     private static final long DRAIN_TURN_MS = 50;
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Selector selector;
-    private final ServerSocketChannel port;
+    private final List<ServerSocketChannel> ports = new ArrayList<>();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private InetSocketAddress target;
@@ -51,9 +53,8 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
-    private PortForwarder(Selector selector, ServerSocketChannel port) {
+    private PortForwarder(Selector selector) {
         this.selector = selector;
-        this.port = port;
     }
 
     /** Loads the classes and native libraries that {@link #open} needs. */
@@ -67,18 +68,35 @@ public final class PortForwarder implements AutoCloseable {
 
     /** @throws IOException when the port can't be had: another process listens there */
     public static PortForwarder open(InetSocketAddress address) throws IOException {
+        PortForwarder forwarder = new PortForwarder(Selector.open());
+        try {
+            forwarder.listenAt(address);
+            return forwarder;
+        } catch (IOException e) {
+            forwarder.close();
+            throw e;
+        }
+    }
+
+    /** @throws IOException if another process listens there */
+    public void listenAt(InetSocketAddress address) throws IOException {
         ServerSocketChannel port = ServerSocketChannel.open();
         try {
             // Connections of the process that had the port before are still being closed.
             port.setOption(StandardSocketOptions.SO_REUSEADDR, true);
             port.bind(address, 1024);
             port.configureBlocking(false);
-            Selector selector = Selector.open();
             port.register(selector, SelectionKey.OP_ACCEPT);
-            return new PortForwarder(selector, port);
+            ports.add(port);
         } catch (IOException e) {
             port.close();
             throw e;
+        }
+    }
+
+    private void closePorts() throws IOException {
+        for (ServerSocketChannel port : ports) {
+            port.close();
         }
     }
 
@@ -102,12 +120,12 @@ public final class PortForwarder implements AutoCloseable {
     }
 
     /**
-     * Frees the port immediately, but carries each connection until it is idle, because closing it would fail the sends in flight.
+     * Frees the ports immediately, but carries each connection until it is idle, because closing it would fail the sends in flight.
      * Returns when none is left, or after this time.
      */
     public void drain(long ms) throws IOException {
         long beganNanos = System.nanoTime();
-        port.close();
+        closePorts();
         do {
             work(DRAIN_TURN_MS);
             for (SelectionKey key : selector.keys()) {
@@ -137,11 +155,11 @@ public final class PortForwarder implements AutoCloseable {
                 close(end);
             }
         } else {
-            accept();
+            accept((ServerSocketChannel) key.channel());
         }
     }
 
-    private void accept() {
+    private void accept(ServerSocketChannel port) {
         try {
             for (SocketChannel client = port.accept(); client != null; client = port.accept()) {
                 if (target == null) {
@@ -266,10 +284,10 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
-    /** Closes the port and all connections. */
+    /** Closes the ports and all connections. */
     @Override
     public void close() throws IOException {
-        port.close();
+        closePorts();
         for (SelectionKey key : selector.keys()) {
             if (key.channel() instanceof SocketChannel connection) {
                 reset(connection);

@@ -1,10 +1,12 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.companion.KillDecision.Verdict;
 import io.mqcontroller.agent.companion.LastWill.Login;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -15,6 +17,7 @@ import java.util.function.Supplier;
  */
 public final class StandstillWatch implements Runnable {
     private static final long ASK_AGAIN_MS = 20;
+    private static final long MAX_PAUSE_MS = 1_000;
 
     private final Pulse pulse;
     private final ProcessHandle broker;
@@ -69,31 +72,52 @@ public final class StandstillWatch implements Runnable {
         }
     }
 
-    /** Returns when there is another master, or the broker goes on. */
+    /** Returns when the broker has resumed, or nothing is left to do. */
     private void replace(LastWill master) throws InterruptedException {
         long beats = pulse.beats();
         long beganNanos = System.nanoTime();
+        KillDecision decision = new KillDecision();
+        Verdict verdict = Verdict.NO_SUCCESSOR;
         try (EndReport report = new EndReport(master, access.apply(master.login()))) {
-            while (pulse.beats() == beats && report.successor().isEmpty()) {
-                if (pulse.revokedEpoch() < master.masterEpoch() && report.isReplaceable()) {
-                    pulse.revoke(master.masterEpoch());
-                    log.accept("broker " + master.brokerId() + " of " + master.brokerName() + ", master under epoch "
-                            + master.masterEpoch() + ", is hung; its write permit is revoked");
-                    whenReplaced.accept(master);
+            while (pulse.beats() == beats) {
+                Optional<String> successor = report.successor();
+                Verdict before = verdict;
+                verdict = decision.decide(
+                        Clock.msSince(beganNanos),
+                        successor.isPresent(),
+                        report.isDispensable(),
+                        () -> DiskWait.blocks(broker.pid()));
+                if (successor.isPresent() && before == Verdict.NO_SUCCESSOR) {
+                    log.accept("master is " + successor.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
                 }
-                if (pulse.revokedEpoch() < master.masterEpoch()) {
-                    report.ask();
-                } else {
-                    report.send();
+                if (successor.isPresent() && !master.killFrozen()) {
+                    return;
                 }
-                Thread.sleep(ASK_AGAIN_MS + Clock.msSince(beganNanos) / 10);
+                if (verdict == Verdict.KILL && pulse.beats() == beats) {
+                    kill();
+                    return;
+                }
+                if (verdict != before && verdict != Verdict.KILL && successor.isPresent()) {
+                    log.accept(verdict.text);
+                }
+                report(master, report);
+                Thread.sleep(Math.min(MAX_PAUSE_MS, ASK_AGAIN_MS + Clock.msSince(beganNanos) / 10));
             }
-            log.accept(report.successor()
-                    .map(address -> "master is " + address + " now, after " + Clock.msSince(beganNanos) + " ms")
-                    .orElse("the broker has resumed"));
-            if (master.killFrozen() && pulse.beats() == beats) {
-                kill();
-            }
+            log.accept("the broker has resumed");
+        }
+    }
+
+    private void report(LastWill master, EndReport report) {
+        if (pulse.revokedEpoch() < master.masterEpoch() && report.isReplaceable()) {
+            pulse.revoke(master.masterEpoch());
+            log.accept("broker " + master.brokerId() + " of " + master.brokerName() + ", master under epoch "
+                    + master.masterEpoch() + ", is hung; its write permit is revoked");
+            whenReplaced.accept(master);
+        }
+        if (pulse.revokedEpoch() < master.masterEpoch()) {
+            report.ask();
+        } else {
+            report.send();
         }
     }
 
@@ -102,7 +126,7 @@ public final class StandstillWatch implements Runnable {
         if (broker.pid() == 1) {
             log.accept(AgentConfig.UNKILLABLE);
         } else {
-            log.accept("killing the broker, because killFrozenBroker is true");
+            log.accept(Verdict.KILL.text);
             broker.destroyForcibly();
         }
     }

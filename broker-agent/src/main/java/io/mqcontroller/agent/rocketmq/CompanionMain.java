@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.companion.ClientPorts;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
 import io.mqcontroller.agent.companion.PortForwarder;
@@ -38,8 +39,8 @@ public final class CompanionMain {
     /** The new master may be replaced as well. */
     private static final long LOOK_AGAIN_TURNS = 50;
 
-    /** Without a successor by then there is none: the group has no other replica that could be master. */
-    private static final long GIVE_UP_MS = 10_000;
+    /** For how long the exit is reported at least, and at each turn. */
+    private static final long URGENT_MS = 10_000;
 
     private CompanionMain() {}
 
@@ -64,27 +65,30 @@ public final class CompanionMain {
             access.computeIfAbsent(each.login(), CompanionMain::accessBy);
             newest.set(each);
         });
-        boolean wasMaster = will.isPresent() && will.get().masterEpoch() > 0;
-        // Before anything else: every send fails for as long as the port is closed.
-        Optional<PortForwarder> port =
-                wasMaster && Files.exists(processFile) ? takePort(will.get().port()) : Optional.empty();
-        watch.interrupt();
-        rehearsal.interrupt();
-        if (wasMaster) {
-            carryOut(will.get(), access.get(will.get().login()), processFile, port);
+        if (will.isEmpty() || will.get().masterEpoch() == 0) {
+            return;
+        }
+        LastWill.Port port = will.get().port();
+        try (ClientPorts ports = new ClientPorts(new InetSocketAddress(port.host(), port.number()))) {
+            // Before anything else: every send fails for as long as the port is closed.
+            if (port.relayMs() > 0 && Files.exists(processFile) && !takeSoon(ports)) {
+                say("clients are forwarded as soon as port " + port.number() + " is free, and likewise the VIP port");
+            }
+            watch.interrupt();
+            rehearsal.interrupt();
+            carryOut(will.get(), access.get(will.get().login()), processFile, ports);
         }
     }
 
-    /** The kernel closes the broker's files one after the other, so the port may outlast the pipe by a moment. */
-    private static Optional<PortForwarder> takePort(LastWill.Port port) throws InterruptedException {
-        for (int waitedMs = 0; port.relayMs() > 0 && waitedMs < TURN_MS; waitedMs++) {
-            Optional<PortForwarder> taken = open(port, false);
-            if (taken.isPresent()) {
-                return taken;
+    /** The kernel closes the broker's files one after the other, so the ports may outlast the pipe by a moment. */
+    private static boolean takeSoon(ClientPorts ports) throws InterruptedException {
+        for (int waitedMs = 0; waitedMs < TURN_MS; waitedMs++) {
+            if (ports.take()) {
+                return true;
             }
             Thread.sleep(1);
         }
-        return Optional.empty();
+        return false;
     }
 
     private static Thread start(String name, Runnable work) {
@@ -94,12 +98,10 @@ public final class CompanionMain {
         return thread;
     }
 
-    private static void carryOut(
-            LastWill will, ControllerAccess access, Path processFile, Optional<PortForwarder> taken)
+    private static void carryOut(LastWill will, ControllerAccess access, Path processFile, ClientPorts ports)
             throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
-        boolean relays = will.port().relayMs() > 0;
-        Optional<PortForwarder> port = taken;
+        long relayMs = will.port().relayMs();
         Optional<String> master = Optional.empty();
         try (EndReport report = new EndReport(will, access)) {
             report.send(); // first, for the election waits for it
@@ -107,37 +109,31 @@ public final class CompanionMain {
                     + ", has ended");
             tellRoleIsOver(will);
             for (long turn = 0;
-                    Clock.msSince(beganNanos)
-                            < (master.isEmpty() ? GIVE_UP_MS : will.port().relayMs());
+                    Clock.msSince(beganNanos) < Math.max(relayMs, master.isEmpty() ? URGENT_MS : 0);
                     turn++) {
                 if (!Files.exists(processFile)) {
                     say("the broker is back, and wants its port");
-                    if (port.isPresent()) {
-                        port.get().drain(will.port().relayMs() - Clock.msSince(beganNanos));
-                    }
+                    ports.drain(relayMs - Clock.msSince(beganNanos));
                     return;
                 }
-                if (relays && port.isEmpty()) {
-                    port = open(will.port(), turn == 0);
-                    pass(port, master);
-                }
-                if (master.isEmpty() || turn % LOOK_AGAIN_TURNS == 0) {
-                    report.send();
-                }
-                passTurn(port);
                 Optional<String> now = report.successor();
                 if (now.isPresent() && !now.equals(master)) {
                     say("master is " + now.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
-                    master = now;
-                    if (!relays) {
-                        return;
-                    }
-                    pass(port, master);
+                    ports.forwardTo(HostPort.resolve(now.get()).get(0));
                 }
-            }
-        } finally {
-            if (port.isPresent()) {
-                port.get().close();
+                master = now;
+                // A client that waits in vain has no time left for another group.
+                boolean successorLikely = Clock.msSince(beganNanos) < PortForwarder.WAIT_MS
+                        && report.isDispensable().orElse(true);
+                if (relayMs > 0 && (master.isPresent() || successorLikely)) {
+                    ports.take();
+                } else {
+                    ports.close();
+                }
+                if ((master.isEmpty() && Clock.msSince(beganNanos) < URGENT_MS) || turn % LOOK_AGAIN_TURNS == 0) {
+                    report.send();
+                }
+                ports.work(TURN_MS);
             }
         }
         say(master.isEmpty() ? "no controller has named another master" : "clients have found the new master by now");
@@ -156,31 +152,6 @@ public final class CompanionMain {
     private static void letGoSoon(List<String> command) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(AddressPlacement.ANSWER_AWAITED_MS));
         OutsideCommand.run("masterAddress", command, CompanionMain::say);
-    }
-
-    private static void pass(Optional<PortForwarder> port, Optional<String> master) throws IOException {
-        if (port.isPresent() && master.isPresent()) {
-            port.get().passTo(HostPort.resolve(master.get()).get(0));
-        }
-    }
-
-    private static Optional<PortForwarder> open(LastWill.Port port, boolean first) {
-        try {
-            return Optional.of(PortForwarder.open(new InetSocketAddress(port.host(), port.number())));
-        } catch (IOException taken) {
-            if (first) {
-                say("clients are forwarded as soon as port " + port.number() + " is free: " + taken.getMessage());
-            }
-            return Optional.empty();
-        }
-    }
-
-    private static void passTurn(Optional<PortForwarder> port) throws IOException, InterruptedException {
-        if (port.isPresent()) {
-            port.get().work(TURN_MS);
-        } else {
-            Thread.sleep(TURN_MS);
-        }
     }
 
     private static ControllerAccess accessBy(LastWill.Login login) {

@@ -133,4 +133,21 @@ class StandstillWatchTest {
         assertEquals(List.of(), controller.requests(KindCase.BROKER_ENDED));
         assertEquals(List.of(), replaced);
     }
+
+    @Test
+    void aReplacedMasterIsKilledOnlyWhenTheGroupAcceptsWritesWithoutIt() throws InterruptedException {
+        controller.assess(List.of());
+        controller.record(1, EPOCH, List.of(1L, 2L));
+        watch.start();
+        awaitRequests(KindCase.BROKER_ENDED, 1);
+
+        controller.record(2, EPOCH + 1, List.of(2L));
+        awaitRequests(
+                KindCase.BROKER_ENDED,
+                controller.requests(KindCase.BROKER_ENDED).size() + 5);
+        assertTrue(broker.isAlive());
+
+        controller.assess(List.of(1L));
+        assertTrue(broker.waitFor(30, TimeUnit.SECONDS), "it was not killed");
+    }
 }

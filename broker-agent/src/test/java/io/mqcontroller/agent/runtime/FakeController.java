@@ -26,6 +26,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 
@@ -46,6 +47,7 @@ public final class FakeController implements AutoCloseable {
     private volatile int masterEpoch;
     private final List<ClientFrame> requests = new CopyOnWriteArrayList<>();
     private volatile List<Long> syncStateSet = List.of();
+    private volatile Optional<List<Long>> dispensable = Optional.empty();
     private volatile DataOutputStream newest;
 
     public FakeController() throws IOException {
@@ -98,6 +100,11 @@ public final class FakeController implements AutoCloseable {
         master = newMaster;
         masterEpoch = newEpoch;
         syncStateSet = members;
+    }
+
+    /** Until this is called, it responds as a leader without an assessment. */
+    public void assess(List<Long> newDispensable) {
+        dispensable = Optional.of(newDispensable);
     }
 
     /** All requests of this kind so far. */
@@ -207,7 +214,11 @@ public final class FakeController implements AutoCloseable {
                         .setLeaseMs(lease ? 500 : 0)
                         .setAckRule(AckRule.WEAKER));
             }
-            case GROUP, BROKER_ENDED -> answer.setGroup(GroupReply.newBuilder().setGroup(view()));
+            case GROUP, BROKER_ENDED -> {
+                GroupReply.Builder reply = GroupReply.newBuilder().setGroup(view());
+                dispensable.ifPresent(ids -> reply.getRedundancyBuilder().addAllDispensable(ids));
+                answer.setGroup(reply);
+            }
             case CLUSTER ->
                 answer.setCluster(ClusterReply.newBuilder()
                         .addMembers(ControllerMember.newBuilder().setAddress(leaderAddress)));

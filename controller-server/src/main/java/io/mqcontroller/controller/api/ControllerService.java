@@ -39,6 +39,9 @@ public interface ControllerService {
     /** Code 1004. The group as it is now. */
     CompletionStage<Reply<RoleView>> replicaInfo(GroupRef group);
 
+    /** The same for agents and their companions. */
+    CompletionStage<Reply<AssessedView>> assessedGroup(GroupRef group);
+
     /** Code 1006. The groups of these names that are known, in the order of the names. */
     CompletionStage<Reply<List<RoleView>>> syncStateData(List<String> brokerNames, ConnectionId connection);
 
@@ -59,7 +62,7 @@ public interface ControllerService {
      * The process of a broker has ended, for certain: if it was master under that epoch, no lease is waited out. Answered with the
      * group as it is before the election.
      */
-    CompletionStage<Reply<RoleView>> brokerEnded(BrokerEnded ended);
+    CompletionStage<Reply<AssessedView>> brokerEnded(BrokerEnded ended);
 
     /**
      * A planned switch-over: writes are paused until the replica has everything, and go on with it as master. Answered when it is

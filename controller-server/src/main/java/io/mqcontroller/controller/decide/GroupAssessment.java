@@ -65,6 +65,15 @@ public record GroupAssessment(
                 : Optional.empty();
     }
 
+    /** Whether the group accepts writes without this replica: now, or after the election that its loss causes. */
+    public boolean acceptsWritesWithout(BrokerId absent) {
+        List<BrokerId> rest = those(id -> !id.equals(absent) && isLiveMember(id));
+        if (live.isMasterAlive(group) && !group.isMaster(absent)) {
+            return acceptsWrites() && rest.size() >= copies().required();
+        }
+        return !paused && rest.stream().anyMatch(id -> canTakeOver(id) && rest.size() >= minInSyncReplicas(id));
+    }
+
     private Finding withoutMaster() {
         if (!group.everElected()) {
             return new Finding(Reason.FIRST_ELECTION_WAITS, List.of());

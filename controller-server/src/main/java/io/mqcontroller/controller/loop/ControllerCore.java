@@ -203,7 +203,7 @@ public final class ControllerCore {
                         identities,
                         corrections,
                         observer),
-                new EndedBrokers(clock, log, liveness, elections, leases, observer),
+                new EndedBrokers(clock, log, liveness, elections, leases, assessor, observer),
                 new GroupInspection(
                         clock,
                         liveness,

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.loop;
 
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
@@ -68,6 +69,11 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
+    public CompletionStage<Reply<AssessedView>> assessedGroup(GroupRef group) {
+        return ask(RequestHandler::assessedGroup, group);
+    }
+
+    @Override
     public CompletionStage<Reply<List<RoleView>>> syncStateData(List<String> brokerNames, ConnectionId connection) {
         return ask(RequestHandler::syncStateData, new RequestHandler.NamedGroups(brokerNames, connection));
     }
@@ -88,7 +94,7 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<RoleView>> brokerEnded(BrokerEnded ended) {
+    public CompletionStage<Reply<AssessedView>> brokerEnded(BrokerEnded ended) {
         return ask(RequestHandler::brokerEnded, ended);
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.loop;
 
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService;
@@ -204,7 +205,7 @@ final class RequestHandler {
         agentHeartbeats.answer(heartbeat, answer);
     }
 
-    void brokerEnded(ControllerService.BrokerEnded ended, Consumer<Reply<RoleView>> answer) {
+    void brokerEnded(ControllerService.BrokerEnded ended, Consumer<Reply<AssessedView>> answer) {
         endedBrokers.answer(ended, answer);
     }
 
@@ -324,6 +325,14 @@ final class RequestHandler {
     }
 
     void replicaInfo(GroupRef ref, Consumer<Reply<RoleView>> answer) {
+        show(ref, answer, group -> RoleViews.of(group, liveness));
+    }
+
+    void assessedGroup(GroupRef ref, Consumer<Reply<AssessedView>> answer) {
+        show(ref, answer, assessor::viewOf);
+    }
+
+    private <T> void show(GroupRef ref, Consumer<Reply<T>> answer, Function<BrokerGroup, T> view) {
         Optional<BrokerGroup> resolved = resolve("replicaInfo", ref, answer);
         if (resolved.isEmpty()) {
             return;
@@ -338,7 +347,7 @@ final class RequestHandler {
                     "broker " + stranger.get() + " of " + group.key() + " is not known; it must register first");
             return;
         }
-        log.confirm(answer, new Reply.Done<>(RoleViews.of(group, liveness)));
+        log.confirm(answer, new Reply.Done<>(view.apply(group)));
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
 import io.mqcontroller.controller.api.Reply;
-import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
@@ -27,6 +27,7 @@ public final class EndedBrokers {
     private final ReplicaLiveness liveness;
     private final Elections elections;
     private final MasterLeases leases;
+    private final GroupAssessor assessor;
     private final ControllerObserver observer;
 
     public EndedBrokers(
@@ -35,17 +36,19 @@ public final class EndedBrokers {
             ReplicaLiveness liveness,
             Elections elections,
             MasterLeases leases,
+            GroupAssessor assessor,
             ControllerObserver observer) {
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
         this.elections = elections;
         this.leases = leases;
+        this.assessor = assessor;
         this.observer = observer;
     }
 
     /** Notes it, and answers with the group as it is now. */
-    public void answer(BrokerEnded ended, Consumer<Reply<RoleView>> answer) {
+    public void answer(BrokerEnded ended, Consumer<Reply<AssessedView>> answer) {
         Optional<BrokerGroup> group = log.group(ended.group());
         if (group.isEmpty()) {
             observer.onRefused("brokerEnded", Refusal.UNKNOWN_GROUP);
@@ -53,7 +56,7 @@ public final class EndedBrokers {
             return;
         }
         note(ended, group.get());
-        log.confirm(answer, new Reply.Done<>(RoleViews.of(group.get(), liveness)));
+        log.confirm(answer, new Reply.Done<>(assessor.viewOf(group.get())));
     }
 
     private void note(BrokerEnded ended, BrokerGroup group) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.decide.AgentFacts;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -51,6 +52,14 @@ public final class GroupAssessor {
                 elections.policy(),
                 elections.isPaused(group),
                 switchOvers.targetOf(group.key()));
+    }
+
+    public AssessedView viewOf(BrokerGroup group) {
+        return new AssessedView(
+                RoleViews.of(group, liveness),
+                group.replicas().keySet().stream()
+                        .filter(assess(group)::acceptsWritesWithout)
+                        .toList());
     }
 
     /** A follower knows no liveness, so it must find only what the replicated state tells. */

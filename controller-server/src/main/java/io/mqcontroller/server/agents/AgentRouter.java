@@ -242,7 +242,10 @@ final class AgentRouter {
                         service.agentHeartbeat(requests.heartbeat(frame.getHeartbeat())),
                         AgentAnswers::heartbeat);
             case BROKER_ENDED ->
-                answer(answer, service.brokerEnded(requests.brokerEnded(frame.getBrokerEnded())), AgentAnswers::group);
+                answer(
+                        answer,
+                        service.brokerEnded(requests.brokerEnded(frame.getBrokerEnded())),
+                        AgentAnswers::assessed);
             case ALTER_SYNC_STATE_SET ->
                 answer(
                         answer,
@@ -261,8 +264,8 @@ final class AgentRouter {
             case GROUP ->
                 answer(
                         answer,
-                        service.replicaInfo(requests.groupRef(frame.getGroup().getGroup())),
-                        AgentAnswers::group);
+                        service.assessedGroup(requests.groupRef(frame.getGroup().getGroup())),
+                        AgentAnswers::assessed);
             case CLUSTER -> answer.accept(this::cluster);
             case MEMBERS -> answer.accept(membership::members);
             case MEMBERSHIP -> answer(answer, frame, membership.serve(frame.getMembership(), requests.remote()));

@@ -1,5 +1,6 @@
 package io.mqcontroller.server.messages;
 
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.LeaseAnswer;
@@ -17,6 +18,7 @@ import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.HandOverOrder;
 import io.mqcontroller.proto.controller.HeartbeatReply;
 import io.mqcontroller.proto.controller.LogOrder;
+import io.mqcontroller.proto.controller.Redundancy;
 import io.mqcontroller.proto.controller.ReplicaView;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SwitchOverReply;
@@ -27,6 +29,15 @@ public final class AgentAnswers {
 
     public static void group(ServerFrame.Builder frame, RoleView view) {
         frame.setGroup(GroupReply.newBuilder().setGroup(of(view)));
+    }
+
+    public static void assessed(ServerFrame.Builder frame, AssessedView assessed) {
+        frame.setGroup(GroupReply.newBuilder()
+                .setGroup(of(assessed.view()))
+                .setRedundancy(Redundancy.newBuilder()
+                        .addAllDispensable(assessed.dispensable().stream()
+                                .map(BrokerId::value)
+                                .toList())));
     }
 
     public static void elected(ServerFrame.Builder frame, Elected elected) {

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentStatus;
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
@@ -157,7 +158,7 @@ final class Agents {
         }
 
         /** Its companion tells that the process which was master under this epoch has ended. */
-        Answer<RoleView> ended(int masterEpoch) {
+        Answer<AssessedView> ended(int masterEpoch) {
             return h.ask(RequestHandler::brokerEnded, new BrokerEnded(broker.group, id(), masterEpoch));
         }
 

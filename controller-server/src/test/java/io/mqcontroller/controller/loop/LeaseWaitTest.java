@@ -70,7 +70,7 @@ class LeaseWaitTest extends LeaseScenario {
         pair(AckRule.WEAKER);
         master.beat();
         master.kill();
-        assertEquals(ONE, master.ended(1).value().group().master());
+        assertEquals(ONE, master.ended(1).value().view().group().master());
         h.settle();
         isMaster(TWO);
         assertEquals(List.of("g FIRST 1", "g MASTER_DEAD 2"), h.observer.elections);

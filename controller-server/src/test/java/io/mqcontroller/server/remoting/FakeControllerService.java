@@ -1,5 +1,6 @@
 package io.mqcontroller.server.remoting;
 
+import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
@@ -160,8 +161,13 @@ public final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<RoleView>> brokerEnded(BrokerEnded ended) {
-        return answer(ended, view(GROUP, true));
+    public CompletionStage<Reply<AssessedView>> brokerEnded(BrokerEnded ended) {
+        return answer(ended, new AssessedView(view(GROUP, true), List.of()));
+    }
+
+    @Override
+    public CompletionStage<Reply<AssessedView>> assessedGroup(GroupRef group) {
+        return answer(group, new AssessedView(view(GROUP, true), List.of()));
     }
 
     @Override

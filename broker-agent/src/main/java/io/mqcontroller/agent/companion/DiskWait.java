@@ -1,0 +1,38 @@
+package io.mqcontroller.agent.companion;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells whether a process waits for a disk. It cannot exit before the disk responds, so a kill would not close its connections. */
+@NullMarked
+final class DiskWait {
+    private DiskWait() {}
+
+    /** Whether a thread is in an uninterruptible sleep. False where there is no {@code /proc}. */
+    static boolean blocks(long pid) {
+        return blocks(Path.of("/proc", Long.toString(pid)));
+    }
+
+    static boolean blocks(Path process) {
+        try (Stream<Path> threads = Files.list(process.resolve("task"))) {
+            return threads.anyMatch(DiskWait::isBlocked);
+        } catch (IOException | UncheckedIOException gone) {
+            return false;
+        }
+    }
+
+    private static boolean isBlocked(Path thread) {
+        try {
+            // The state follows the thread's name, which may hold any character.
+            String stat = Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1);
+            return stat.startsWith(") D", stat.lastIndexOf(')'));
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.mqcontroller.agent.companion;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides whether to kill a hung master that has been replaced. A kill frees its clients, but costs a crash recovery. That is worthwhile
+ * only if the clients can then write, and if the process can exit.
+ */
+@NullMarked
+final class KillDecision {
+    /** After its disk has responded, a process needs a moment to show that it runs. */
+    static final long RESUME_MS = 1_500;
+
+    private boolean foreseen;
+    private long notBeforeMs = Long.MIN_VALUE;
+
+    enum Verdict {
+        KILL("killing the broker, because killFrozenBroker is true"),
+        NO_SUCCESSOR(""),
+        NEEDED("the broker is not killed, because the group would not accept writes without it"),
+        DISK_STALL("the broker is not killed, because it is waiting for its disk");
+
+        final String text;
+
+        Verdict(String text) {
+            this.text = text;
+        }
+    }
+
+    /**
+     * @param dispensable see {@link EndReport#isDispensable}
+     * @param waitsForDisk is asked only when it matters
+     */
+    Verdict decide(long nowMs, boolean replaced, Optional<Boolean> dispensable, BooleanSupplier waitsForDisk) {
+        if (!replaced) {
+            // A new master is below its minimum until a slave has joined. Waiting for that would delay the clients.
+            foreseen = dispensable.orElse(false);
+            return Verdict.NO_SUCCESSOR;
+        }
+        if (waitsForDisk.getAsBoolean()) {
+            notBeforeMs = nowMs + RESUME_MS;
+        }
+        if (nowMs < notBeforeMs) {
+            foreseen = false;
+            return Verdict.DISK_STALL;
+        }
+        return foreseen || dispensable.orElse(true) ? Verdict.KILL : Verdict.NEEDED;
+    }
+}

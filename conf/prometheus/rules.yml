@@ -263,6 +263,22 @@ groups:
           summary: The master of {{ $labels.cluster }}/{{ $labels.broker_name }} rejects sends, because too few replicas are in sync
           description: Run mqctl group describe {{ $labels.broker_name }} to see which slaves are down or out of sync.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/TooFewInSyncReplicas.md'
+      - alert: BrokerStoreRejectsWrites
+        expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason="STORE_REJECTS_WRITES"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: The master of {{ $labels.cluster }}/{{ $labels.broker_name }} rejects sends, because its disk is full or has failed
+          description: Run mqctl group describe {{ $labels.broker_name }} to see what each replica reports, and free disk space.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerStoreRejectsWrites.md'
+      - alert: BrokerDiskNearlyFull
+        expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason="DISK_NEARLY_FULL"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A broker of {{ $labels.cluster }}/{{ $labels.broker_name }} is running out of disk space
+          description: Run mqctl group describe {{ $labels.broker_name }} to find the replica, and free disk space before it rejects sends.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerDiskNearlyFull.md'
       - alert: BrokerIdentityConflict
         expr: max by (cluster, broker_name, broker_id) (mqcontroller_replica_problem{reason="IDENTITY_CONFLICT"}) > 0
         for: 1m

@@ -29,6 +29,11 @@ broker:
     # Sends wait this long for a slave whose node is lost.
     haMaxTimeSlaveNotCatchup: 4000
     killFrozenBroker: true
+    # These features keep state where it is not replicated.
+    timerRocksDBEnable: false
+    transRocksDBEnable: false
+    popConsumerKVServiceEnable: false
+    rocksdbCQDoubleWriteEnable: false
     # A restarted name server has no routes for this long. RocketMQ allows no less.
     registerNameServerPeriod: 10000
   # The Service that leads to the master.

@@ -725,6 +725,48 @@ tests:
       - eval_time: 2m
         alertname: TooFewInSyncReplicas
         exp_alerts: []
+  - name: BrokerStoreRejectsWrites fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="STORE_REJECTS_WRITES"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: BrokerStoreRejectsWrites
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "The master of C/broker-a rejects sends, because its disk is full or has failed"
+              description: "Run mqctl group describe broker-a to see what each replica reports, and free disk space."
+              runbook_url: "docs/runbooks/BrokerStoreRejectsWrites.md"
+  - name: BrokerStoreRejectsWrites ignores a short episode
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="STORE_REJECTS_WRITES"}', values: '1 stale'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: BrokerStoreRejectsWrites
+        exp_alerts: []
+  - name: BrokerDiskNearlyFull fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="DISK_NEARLY_FULL"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: BrokerDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "A broker of C/broker-a is running out of disk space"
+              description: "Run mqctl group describe broker-a to find the replica, and free disk space before it rejects sends."
+              runbook_url: "docs/runbooks/BrokerDiskNearlyFull.md"
+  - name: BrokerDiskNearlyFull ignores a short episode
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="DISK_NEARLY_FULL"}', values: '1 stale'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: BrokerDiskNearlyFull
+        exp_alerts: []
   - name: BrokerIdentityConflict fires
     interval: 1m
     input_series:

@@ -22,7 +22,8 @@ const SEVERITIES = Object.keys(STATES);
 
 /** The state for the leader's worst problem of a group: by its code, or else by its effect. */
 const BY_CODE = { ONE_REPLICA: 'single', REPLICA_DEAD: 'behind', REPLICA_NOT_IN_SYNC: 'behind' };
-const BY_EFFECT = { NO_WRITES: 'rejects', LOST_MESSAGES: 'lost', DAMAGED_LOG: 'damaged', NO_SUCCESSOR: 'risk', NO_FAILOVER: 'paused' };
+const BY_EFFECT = { NO_WRITES: 'rejects', LOST_MESSAGES: 'lost', DAMAGED_LOG: 'damaged', LOW_DISK_SPACE: 'risk', NO_SUCCESSOR: 'risk',
+  NO_FAILOVER: 'paused' };
 
 /** The machine that a replica is on: the host part of its address. */
 export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));

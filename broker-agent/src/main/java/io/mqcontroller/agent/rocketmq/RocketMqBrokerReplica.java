@@ -29,6 +29,7 @@ import io.mqcontroller.agent.spi.LogExtent;
 import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.spi.StoreCondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -299,6 +300,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     private Optional<String> problem() {
+        long end = store.getMaxPhyOffset();
+        Optional<String> problem = health.problem();
+        if (problem.isEmpty()) {
+            roles.noteReadable(end);
+        }
         SlaveRole following = roles.following();
         // In the order of cause and effect: the log needs access to the master, and the metadata waits for the log.
         Optional<String> lag = tables.accessProblem()
@@ -317,11 +323,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         if (following != null && damage.isPresent()) {
             return damage;
         }
-        long end = store.getMaxPhyOffset();
-        Optional<String> problem = health.problem();
-        if (problem.isEmpty()) {
-            roles.noteReadable(end);
-        }
         return roles.leading() == null ? problem : problem.or(queues::problem);
     }
 
@@ -338,6 +339,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<LogExtent> logExtent() {
         return Optional.of(extent.extent());
+    }
+
+    @Override
+    public StoreCondition storeCondition() {
+        return health.condition();
     }
 
     @Override

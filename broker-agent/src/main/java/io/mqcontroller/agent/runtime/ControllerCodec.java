@@ -12,6 +12,7 @@ import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
+import io.mqcontroller.agent.spi.StoreCondition;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
@@ -149,6 +150,12 @@ public final class ControllerCodec {
         replica.durability().ifPresent(settings -> status.setDurability(durability(settings)));
         replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
         replica.cutOff().ifPresent(status::setCutOff);
+        StoreCondition store = replica.storeCondition();
+        // The probe that would update the condition hangs with the disk.
+        String rejection = heartbeat.unfit().equals(StoreProbe.NOT_RESPONDING)
+                ? heartbeat.unfit()
+                : store.rejection().orElse("");
+        status.setStoreRejection(truncated(rejection)).setDiskNearlyFull(store.diskNearlyFull());
         replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
                 .setBrokerVersionWarning(truncated(release.warning())));
         return HeartbeatRequest.newBuilder()
@@ -205,6 +212,7 @@ public final class ControllerCodec {
                 .addAllClientFailover(clientFailover)
                 .setResendTruncated(settings.resendTruncated())
                 .setAclEnabled(settings.aclEnabled())
+                .addAllUnreplicatedFeatures(settings.unreplicatedFeatures())
                 .addAllWarnings(settings.warnings().stream()
                         .limit(MAX_WARNINGS)
                         .map(ControllerCodec::truncated)

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
  * tells as much as one that fails: the disk hangs.
  */
 final class StoreProbe implements Runnable {
+    static final String NOT_RESPONDING = "the store is not responding";
+
     private static final long HANGS_AFTER_MS = 5_000;
 
     private final BrokerReplica replica;
@@ -36,6 +38,6 @@ final class StoreProbe implements Runnable {
     /** Why this replica should not be master; empty: no reason. */
     String unfit() {
         boolean hangs = running && System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(HANGS_AFTER_MS);
-        return hangs ? "the store is not responding" : unfit;
+        return hangs ? NOT_RESPONDING : unfit;
     }
 }

@@ -127,6 +127,11 @@ public interface BrokerReplica {
         return Optional.empty();
     }
 
+    /** Called for each heartbeat, from any thread. Must not touch the disk. */
+    default StoreCondition storeCondition() {
+        return StoreCondition.HEALTHY;
+    }
+
     /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */
     default Optional<BrokerRelease> release() {
         return Optional.empty();

@@ -8,6 +8,7 @@ import java.util.List;
  * @param cleanForcibly whether a full disk deletes unexpired messages
  * @param aclEnabled whether the broker authenticates or authorizes its clients
  * @param warnings one sentence for each such key or value that is misspelt
+ * @param unreplicatedFeatures the keys that are on and keep state where it is not replicated
  */
 public record Durability(
         boolean allAck,
@@ -18,4 +19,29 @@ public record Durability(
         int fileReservedHours,
         boolean resendTruncated,
         boolean aclEnabled,
-        List<String> warnings) {}
+        List<String> warnings,
+        List<String> unreplicatedFeatures) {
+    /** The settings of a broker that replicates all its state. */
+    public Durability(
+            boolean allAck,
+            boolean syncFlush,
+            int minInSyncReplicas,
+            int inSyncReplicas,
+            boolean cleanForcibly,
+            int fileReservedHours,
+            boolean resendTruncated,
+            boolean aclEnabled,
+            List<String> warnings) {
+        this(
+                allAck,
+                syncFlush,
+                minInSyncReplicas,
+                inSyncReplicas,
+                cleanForcibly,
+                fileReservedHours,
+                resendTruncated,
+                aclEnabled,
+                warnings,
+                List.of());
+    }
+}

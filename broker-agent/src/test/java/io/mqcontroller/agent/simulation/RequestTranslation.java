@@ -23,6 +23,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -184,7 +185,18 @@ final class RequestTranslation {
         boolean allAck = heartbeat.ackRule() == io.mqcontroller.agent.core.AckRule.ALL_IN_SYNC;
         String leaseMode = plan.mode().name().toLowerCase(Locale.ROOT);
         return new Durability(
-                allAck, false, plan.minInSyncReplicas(), 1, false, 72, leaseMode, false, false, List.of(), List.of());
+                allAck,
+                false,
+                plan.minInSyncReplicas(),
+                1,
+                false,
+                72,
+                leaseMode,
+                false,
+                false,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     private static AgentStatus status(ControllerRequest.HeartbeatStatus status, Durability durability, String zone) {
@@ -201,7 +213,8 @@ final class RequestTranslation {
                 BrokerRelease.UNKNOWN,
                 Optional.empty(),
                 Optional.of(durability),
-                0);
+                0,
+                StoreCondition.HEALTHY);
     }
 
     private HandOverReport handOver(io.mqcontroller.agent.core.HandOverReport report) {

@@ -2,6 +2,7 @@ package io.mqcontroller.controller.api;
 
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Truncations;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,8 @@ public record AgentStatus(
         BrokerRelease release,
         Optional<Truncations> truncations,
         Optional<Durability> durability,
-        long certificateExpiryMs) {
+        long certificateExpiryMs,
+        StoreCondition store) {
     /** The status of an agent that reports neither truncations nor its settings. */
     public AgentStatus(
             long leaseRemainingMs,
@@ -39,7 +41,18 @@ public record AgentStatus(
             Optional<LogComparison> log,
             String cutOff,
             BrokerRelease release) {
-        this(leaseRemainingMs, fencings, slaves, zone, log, cutOff, release, Optional.empty(), Optional.empty(), 0);
+        this(
+                leaseRemainingMs,
+                fencings,
+                slaves,
+                zone,
+                log,
+                cutOff,
+                release,
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                StoreCondition.HEALTHY);
     }
 
     public AgentStatus {

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.decide;
 
+import io.mqcontroller.controller.state.StoreCondition;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,9 +20,10 @@ public record AgentFacts(
         boolean deniesWrites,
         boolean handsOver,
         boolean logDamaged,
+        StoreCondition store,
         OptionalLong lagBytes) {
     /** The facts of a replica whose own agent reports nothing. */
     public static AgentFacts unreported(OptionalLong lagBytes) {
-        return new AgentFacts("", 0, false, false, false, lagBytes);
+        return new AgentFacts("", 0, false, false, false, StoreCondition.HEALTHY, lagBytes);
     }
 }

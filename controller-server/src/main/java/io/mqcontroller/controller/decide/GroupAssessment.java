@@ -60,6 +60,9 @@ public record GroupAssessment(
                 : live.of(master.id()).epoch() > group.masterEpoch()) {
             return Optional.of(new Finding(Reason.MASTER_NOT_CONFIRMED, List.of(master.id())));
         }
+        if (!agents.apply(master.id()).store().rejection().isEmpty()) {
+            return Optional.of(new Finding(Reason.STORE_REJECTS_WRITES, List.of(master.id())));
+        }
         return copies().inSync() < minInSyncReplicas(master.id())
                 ? Optional.of(new Finding(Reason.TOO_FEW_IN_SYNC, slaves(id -> !holdsCopy(id))))
                 : Optional.empty();
@@ -125,6 +128,10 @@ public record GroupAssessment(
                 found,
                 Reason.LOG_DAMAGED,
                 those(id -> live.isAlive(id) && agents.apply(id).logDamaged()));
+        addIfAny(
+                found,
+                Reason.DISK_NEARLY_FULL,
+                those(id -> live.isAlive(id) && agents.apply(id).store().diskNearlyFull()));
         addIfAny(found, Reason.IDENTITY_CONFLICT, those(isCopied));
         if (live.isMasterAlive(group)) {
             whyNoFailover().ifPresent(found::add);

@@ -52,7 +52,9 @@ public final class SurvivalRules {
         return Stream.of(Failure.values())
                 .filter(failure -> failure != Failure.LOST_ZONE || !zones.isEmpty())
                 .map(failure -> new Survival(
-                        failure, live.isMasterAlive(group) ? obstacles(failure) : List.of(Obstacle.NO_MASTER)))
+                        failure,
+                        live.isMasterAlive(group) ? obstacles(failure) : List.of(Obstacle.NO_MASTER),
+                        unreplicatedFeatures()))
                 .toList();
     }
 
@@ -69,6 +71,9 @@ public final class SurvivalRules {
             found.add(Obstacle.NOT_REPORTED);
         } else if (!ofMaster.get().allAck() && (losesStore || group.replicas().size() > 1)) {
             found.add(ackObstacle(ofMaster.get().inSyncReplicas()));
+        }
+        if (!unreplicatedFeatures().isEmpty() && (losesStore || group.replicas().size() > 1)) {
+            found.add(Obstacle.UNREPLICATED_STATE);
         }
         boolean hasOutsider = !group.syncStateSet().members().containsAll(nonLearners());
         if (uncleanElections && hasOutsider && (slaves.isEmpty() || failure == Failure.POWER_CUT)) {
@@ -115,6 +120,15 @@ public final class SurvivalRules {
             }
         }
         return found;
+    }
+
+    /** Of every replica that can become master. */
+    private List<String> unreplicatedFeatures() {
+        return nonLearners().stream()
+                .flatMap(id -> settings.apply(id).stream())
+                .flatMap(known -> known.unreplicatedFeatures().stream())
+                .distinct()
+                .toList();
     }
 
     private List<BrokerId> nonLearners() {

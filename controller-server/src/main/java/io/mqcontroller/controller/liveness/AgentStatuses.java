@@ -14,6 +14,7 @@ import io.mqcontroller.controller.decide.AgentFacts;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Truncations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +48,7 @@ public final class AgentStatuses {
         private long registeredMs;
         private long certificateExpiryMs;
         private String unfit = "";
+        private StoreCondition store = StoreCondition.HEALTHY;
 
         private void take(AgentHeartbeat heartbeat) {
             AgentStatus status = heartbeat.status();
@@ -66,6 +68,7 @@ public final class AgentStatuses {
             registeredMs = heartbeat.registeredMs();
             knowsHandOver = heartbeat.handOver().known();
             unfit = newer(unfit, heartbeat.unfit());
+            store = newer(store, status.store());
         }
 
         /** The old object if it says the same. */
@@ -88,7 +91,8 @@ public final class AgentStatuses {
                     release,
                     truncations,
                     durability,
-                    certificateExpiryMs);
+                    certificateExpiryMs,
+                    store);
         }
     }
 
@@ -135,6 +139,7 @@ public final class AgentStatuses {
                         said.writableEpoch != group.masterEpoch(),
                         said.knowsHandOver,
                         said.log.filter(LogComparison::isDamaged).isPresent(),
+                        said.store,
                         lagBytes);
     }
 
@@ -144,6 +149,7 @@ public final class AgentStatuses {
         return said == null
                 || (said.minInSyncReplicas() < Math.max(2, group.replicas().size())
                         && said.log.filter(LogComparison::isDamaged).isEmpty()
+                        && said.store.equals(StoreCondition.HEALTHY)
                         && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
     }
 

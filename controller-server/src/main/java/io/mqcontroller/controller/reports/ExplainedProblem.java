@@ -48,6 +48,7 @@ public record ExplainedProblem(
         START_REPLICAS,
         ADD_REPLICA,
         REPAIR_LOG,
+        FREE_DISK_SPACE,
         FORESEE_FIRST_ELECTION,
         REMOVE_REPLICA,
         EXPECT_ONE_REPLICA,

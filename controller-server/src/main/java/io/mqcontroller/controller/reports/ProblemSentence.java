@@ -79,6 +79,7 @@ final class ProblemSentence {
             case NO_FAILOVER -> single ? "has automatic elections paused" : "have automatic elections paused";
             case NO_FIRST_MASTER -> single ? "is waiting for its first master" : "are waiting for their first master";
             case DAMAGED_LOG -> single ? "has a corrupt commit log" : "have a corrupt commit log";
+            case LOW_DISK_SPACE -> single ? "is running out of disk space" : "are running out of disk space";
             case NO_SUCCESSOR ->
                 single ? "has no replica that could take over" : "have no replica that could take over";
             case DUPLICATE_IDENTITY ->

@@ -93,6 +93,9 @@ final class ProblemWords {
             case MASTER_NOT_CONFIRMED ->
                 "may not be accepting writes: its recorded master " + master()
                         + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
+            case STORE_REJECTS_WRITES ->
+                "accepts no writes: the disk of its master " + master() + " is full or has failed";
+            case DISK_NEARLY_FULL -> "accepts writes, but is running out of disk space on " + ids(mentioned);
             case TOO_FEW_IN_SYNC -> "accepts no writes: " + problem.copies().text() + states(mentioned);
             case TOO_FEW_AFTER_FAILOVER ->
                 "accepts writes, but would reject them after a failover: fewer replicas than minInSyncReplicas would remain"
@@ -264,6 +267,9 @@ final class ProblemWords {
                         "mqctl group expect " + name + " --replicas 1",
                         ""));
             }
+            case STORE_REJECTS_WRITES, DISK_NEARLY_FULL ->
+                steps.add(new Step(
+                        Kind.FREE_DISK_SPACE, "Free or add disk space on each replica, and check the disks.", "", ""));
             case IDENTITY_CONFLICT ->
                 steps.add(new Step(
                         Kind.STOP_COPY,
@@ -332,6 +338,8 @@ final class ProblemWords {
             case MESSAGES_LOST -> "MessagesLost";
             case FAILOVER_PAUSED, ELECTIONS_PAUSED -> "ElectionsPaused";
             case REPLICA_UNFIT -> "SlaveUnfit";
+            case STORE_REJECTS_WRITES -> "BrokerStoreRejectsWrites";
+            case DISK_NEARLY_FULL -> "BrokerDiskNearlyFull";
             case LOG_DAMAGED -> "LogDamaged";
             case NO_OTHER_IN_SYNC, ONE_REPLICA, REPLICA_NOT_IN_SYNC -> "SyncStateSetOfOne";
             case REPLICA_DEAD -> "ReplicaDead";

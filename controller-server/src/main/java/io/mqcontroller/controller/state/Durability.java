@@ -17,9 +17,11 @@ public record Durability(
         boolean resendTruncated,
         boolean aclEnabled,
         List<String> warnings,
-        List<String> clientFailover) {
+        List<String> clientFailover,
+        List<String> unreplicatedFeatures) {
     public Durability {
         warnings = List.copyOf(warnings);
         clientFailover = List.copyOf(clientFailover);
+        unreplicatedFeatures = List.copyOf(unreplicatedFeatures);
     }
 }

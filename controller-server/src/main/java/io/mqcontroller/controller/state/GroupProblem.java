@@ -76,6 +76,7 @@ public record GroupProblem(
         LOST_MESSAGES(Severity.CRITICAL),
         NO_FIRST_MASTER(Severity.WARNING),
         DAMAGED_LOG(Severity.WARNING),
+        LOW_DISK_SPACE(Severity.WARNING),
         NO_SUCCESSOR(Severity.WARNING),
         DUPLICATE_IDENTITY(Severity.WARNING),
         NO_FAILOVER(Severity.WARNING),
@@ -102,6 +103,9 @@ public record GroupProblem(
         ELECTION_WAITS(Effect.NO_WRITES),
         /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
         MASTER_NOT_CONFIRMED(Effect.NO_WRITES),
+        /** Its master rejects sends, because its disk is full or has failed, and no replica is fit to replace it. */
+        STORE_REJECTS_WRITES(Effect.NO_WRITES),
+
         /** Its master rejects sends, because fewer replicas than {@code minInSyncReplicas} are in sync. */
         TOO_FEW_IN_SYNC(Effect.NO_WRITES),
         /** It has an open loss of messages that may have been acknowledged. */
@@ -110,6 +114,9 @@ public record GroupProblem(
         FIRST_ELECTION_WAITS(Effect.NO_FIRST_MASTER),
         /** The log of a replica holds damaged data. */
         LOG_DAMAGED(Effect.DAMAGED_LOG),
+        /** The disk of a replica is close to the limit at which its store rejects sends. */
+        DISK_NEARLY_FULL(Effect.LOW_DISK_SPACE),
+
         /** Besides the master no replica is alive, fit and in the SyncStateSet. */
         NO_OTHER_IN_SYNC(Effect.NO_SUCCESSOR),
         /** A second broker runs with the identity of a replica, and is rejected. */

@@ -3,11 +3,13 @@ package io.mqcontroller.controller.state;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says whether every acknowledged message of a group would survive a failure now. The enums' names are codes that users rely on. */
-public record Survival(Failure failure, List<Obstacle> obstacles) {
+public record Survival(Failure failure, List<Obstacle> obstacles, List<String> unreplicatedFeatures) {
     public Survival {
         obstacles = List.copyOf(obstacles);
+        unreplicatedFeatures = List.copyOf(unreplicatedFeatures);
     }
 
     /** Names a failure. A power cut hits all replicas, a lost zone can be any zone, and the others hit the master. */
@@ -42,6 +44,7 @@ public record Survival(Failure failure, List<Obstacle> obstacles) {
                 "inSyncReplicas covers all replicas only until another one connects",
                 "allAckInSyncStateSet = true"),
         ASYNC_FLUSH(Verdict.NO, "messages are acknowledged before they are on disk", "flushDiskType = SYNC_FLUSH"),
+        UNREPLICATED_STATE(Verdict.NO, "a feature keeps state where it is not replicated", ""),
         UNCLEAN_ELECTIONS(
                 Verdict.NO, "a replica that is out of sync can be elected", "enableElectUncleanMaster = false"),
         NO_SLAVE_IN_SYNC(Verdict.NO, "no live slave is in sync", ""),
@@ -74,7 +77,9 @@ public record Survival(Failure failure, List<Obstacle> obstacles) {
     /** The settings that would remove obstacles, each as {@code key = value}. */
     public List<String> settings() {
         return obstacles.stream()
-                .map(obstacle -> obstacle.setting)
+                .flatMap(obstacle -> obstacle == Obstacle.UNREPLICATED_STATE
+                        ? unreplicatedFeatures.stream().map(key -> key + " = false")
+                        : Stream.of(obstacle.setting))
                 .filter(setting -> !setting.isEmpty())
                 .toList();
     }

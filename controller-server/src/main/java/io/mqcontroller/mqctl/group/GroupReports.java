@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 /** Renders broker groups as tables, lines and fields. */
 public final class GroupReports {
     /** The problems that say nothing against a replica. */
-    private static final Set<String> NOT_DEGRADING = Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "ONE_REPLICA");
+    private static final Set<String> NOT_DEGRADING =
+            Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "ONE_REPLICA", "DISK_NEARLY_FULL");
 
     private GroupReports() {}
 

@@ -27,6 +27,7 @@ import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
@@ -369,7 +370,8 @@ public final class AgentRequests {
                         ? Optional.of(DurabilityMessages.read(status.getTruncations()))
                         : Optional.empty(),
                 status.hasDurability() ? durability(status.getDurability()) : Optional.empty(),
-                status.getCertificateExpiryMs());
+                status.getCertificateExpiryMs(),
+                new StoreCondition(cut(status.getStoreRejection()), status.getDiskNearlyFull()));
     }
 
     private Optional<Durability> durability(DurabilitySettings settings) {

@@ -65,6 +65,10 @@ public final class DurabilityMessages {
                 settings.getClientFailoverList().stream()
                         .limit(MAX_WARNINGS)
                         .map(AgentRequests::cut)
+                        .toList(),
+                settings.getUnreplicatedFeaturesList().stream()
+                        .limit(MAX_WARNINGS)
+                        .map(AgentRequests::cut)
                         .toList());
     }
 
@@ -81,6 +85,7 @@ public final class DurabilityMessages {
                 .setAclEnabled(settings.aclEnabled())
                 .addAllWarnings(settings.warnings())
                 .addAllClientFailover(settings.clientFailover())
+                .addAllUnreplicatedFeatures(settings.unreplicatedFeatures())
                 .build();
     }
 

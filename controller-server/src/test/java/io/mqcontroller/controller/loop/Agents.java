@@ -19,6 +19,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.StoreCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,8 @@ final class Agents {
         long registeredMs = 60_000;
         boolean masterGone;
         Candidacy candidacy = Candidacy.UNKNOWN;
+        StoreCondition store = StoreCondition.HEALTHY;
+        List<String> unreplicatedFeatures = List.of();
         KnownState known = KnownState.UNKNOWN;
 
         /** Whether it reports no role, as during a switch. */
@@ -87,7 +90,8 @@ final class Agents {
                     false,
                     false,
                     List.of(),
-                    List.of());
+                    List.of(),
+                    unreplicatedFeatures);
             status = new AgentStatus(
                     0,
                     0,
@@ -98,7 +102,8 @@ final class Agents {
                     BrokerRelease.UNKNOWN,
                     Optional.empty(),
                     Optional.of(settings),
-                    0);
+                    0,
+                    store);
         }
 
         BrokerId id() {

@@ -17,7 +17,9 @@ import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.server.messages.BrokersAnswers;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +97,59 @@ class GroupAssessmentTest {
         agents.inSync("g", 1, 2);
         agents.pass(2_000);
         ctl.expect(0, "health");
+    }
+
+    @Test
+    void aGroupWhoseDisksFillUpIsWarnedAboutAndThenAcceptsNoWrites() {
+        reportFromAll(agent -> agent.store = new StoreCondition("", true));
+        ctl.expect(0, "health");
+        ctl.expect(0, "group describe g", "running out of disk space on replicas 1, 2, 3", "BrokerDiskNearlyFull");
+
+        reportFromAll(agent -> {
+            agent.unfit = "its disk is full";
+            agent.store = new StoreCondition(agent.unfit, true);
+        });
+        ctl.expect(1, "health", "accepts no writes");
+        ctl.expect(0, "group describe g", "is full or has failed", "BrokerStoreRejectsWrites");
+        ctl.expect(0, "group list -o json", "\"acceptsWrites\" : false");
+    }
+
+    @Test
+    void aFeatureWithUnreplicatedStateVoidsTheVerdictsAndIsNamed() {
+        reportFromAll(agent -> agent.unreplicatedFeatures = agent == two ? List.of("transRocksDBEnable") : List.of());
+
+        assertEquals(
+                List.of("transRocksDBEnable = false"),
+                h.details("g").survives().get(0).settings());
+        assertEquals(Survival.Verdict.NO, h.details("g").survives().get(0).verdict());
+        ctl.expect(0, "group describe g", "transRocksDBEnable = false");
+    }
+
+    @Test
+    void aMasterIsDispensableOnlyIfEnoughFitMembersRemain() {
+        assertEquals(List.of(one.id(), two.id(), three.id()), dispensable());
+
+        reportFromAll(agent -> agent.unfit = agent == one ? "" : "its disk is full");
+        assertEquals(List.of(two.id(), three.id()), dispensable());
+
+        reportFromAll(agent -> agent.unfit = "");
+        three.kill();
+        agents.inSync("g", 1, 2);
+        agents.pass(2_000);
+        assertEquals(List.of(three.id()), dispensable());
+    }
+
+    /** A report for an outdated epoch changes nothing. */
+    private List<BrokerId> dispensable() {
+        return one.ended(0).value().dispensable();
+    }
+
+    private void reportFromAll(Consumer<Agent> change) {
+        for (Agent agent : agents.all) {
+            change.accept(agent);
+            agent.report(2, 1, agent.status.slaves());
+        }
+        agents.pass(2_000);
     }
 
     @Test

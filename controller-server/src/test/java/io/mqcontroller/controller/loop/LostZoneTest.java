@@ -9,6 +9,7 @@ import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Survival;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,8 @@ class LostZoneTest {
     private List<Agent> start(String layout, int minimum) {
         h.lead(1);
         List<Agent> replicas = agents.group("g", layout.length());
-        Durability settings =
-                new Durability(true, true, minimum, 1, false, 72, "safe", false, false, List.of(), List.of());
+        Durability settings = new Durability(
+                true, true, minimum, 1, false, 72, "safe", false, false, List.of(), List.of(), List.of());
         for (int i = 0; i < replicas.size(); i++) {
             String zone = layout.substring(i, i + 1).replace("-", "");
             replicas.get(i).status = new AgentStatus(
@@ -45,7 +46,8 @@ class LostZoneTest {
                     BrokerRelease.UNKNOWN,
                     Optional.empty(),
                     Optional.of(settings),
-                    0);
+                    0,
+                    StoreCondition.HEALTHY);
             replicas.get(i).beat().value();
         }
         return replicas;

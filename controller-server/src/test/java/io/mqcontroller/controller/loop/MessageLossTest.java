@@ -18,6 +18,7 @@ import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MessageLoss.State;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Truncation;
 import io.mqcontroller.controller.state.Truncation.Acknowledged;
@@ -70,7 +71,8 @@ class MessageLossTest {
                 BrokerRelease.UNKNOWN,
                 Optional.of(new Truncations(List.of(tails), 0, 2)),
                 Optional.empty(),
-                0);
+                0,
+                StoreCondition.HEALTHY);
         agents.pass(2_000);
     }
 

@@ -7,6 +7,7 @@ import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.Durability;
+import io.mqcontroller.controller.state.StoreCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -30,9 +31,10 @@ class SurvivalTest {
                 "",
                 BrokerRelease.UNKNOWN,
                 Optional.empty(),
-                Optional.of(
-                        new Durability(allAck, syncFlush, 1, 1, false, 72, "safe", false, false, List.of(), List.of())),
-                0);
+                Optional.of(new Durability(
+                        allAck, syncFlush, 1, 1, false, 72, "safe", false, false, List.of(), List.of(), List.of())),
+                0,
+                StoreCondition.HEALTHY);
         agent.beat().value();
     }
 

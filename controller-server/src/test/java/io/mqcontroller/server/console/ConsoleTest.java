@@ -281,7 +281,7 @@ class ConsoleTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of(new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH))),
+                List.of(new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH), List.of())),
                 new Flapping(4, 4_000),
                 Optional.empty());
         cluster.service.next =

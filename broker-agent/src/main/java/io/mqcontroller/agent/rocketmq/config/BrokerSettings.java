@@ -38,6 +38,7 @@ import org.apache.rocketmq.store.config.FlushDiskType;
  * @param properties the keys of the file
  * @param notices what counts differently from how it is written, a line each
  * @param durabilityWarnings the misspelt keys and values that put messages at risk, a line each
+ * @param unreplicatedFeatures see {@link Durability}
  */
 public record BrokerSettings(
         BrokerConfig broker,
@@ -47,7 +48,8 @@ public record BrokerSettings(
         AuthConfig auth,
         Properties properties,
         List<String> notices,
-        List<String> durabilityWarnings) {
+        List<String> durabilityWarnings,
+        List<String> unreplicatedFeatures) {
     private static final int DEFAULT_PORT = 10_911;
     /** RocketMQ's is 5 s, and so long a slave that has nothing to copy stays out of the SyncStateSet after a switch. */
     private static final int HA_HEARTBEAT_MS = 1_000;
@@ -70,7 +72,9 @@ public record BrokerSettings(
         AgentStoreConfig store = new AgentStoreConfig();
         AuthConfig auth = new AuthConfig();
         List<Object> parts = List.of(broker, server, client, store, auth);
-        BrokerConf conf = BrokerConf.read(file, keys(parts));
+        Set<String> known = keys(parts);
+        known.addAll(UncopiedProgress.allKeys());
+        BrokerConf conf = BrokerConf.read(file, known);
         Properties properties = conf.properties();
         useNameServers(properties, arguments.nameServers());
         server.setListenPort(DEFAULT_PORT);
@@ -90,8 +94,16 @@ public record BrokerSettings(
         store.overruled().ifPresent(notices::add);
         notices.addAll(CredentialsCheck.warnings(properties));
         notices.addAll(UncopiedProgress.warnings(parts));
-        BrokerSettings settings =
-                new BrokerSettings(broker, server, client, store, auth, properties, List.copyOf(notices), warnings);
+        BrokerSettings settings = new BrokerSettings(
+                broker,
+                server,
+                client,
+                store,
+                auth,
+                properties,
+                List.copyOf(notices),
+                warnings,
+                UncopiedProgress.keys(parts));
         settings.check();
         settings.complete();
         return settings;
@@ -182,7 +194,8 @@ public record BrokerSettings(
                 store.getFileReservedTime(),
                 agent.resendTruncatedMessages(),
                 checksClients(),
-                durabilityWarnings);
+                durabilityWarnings,
+                unreplicatedFeatures);
     }
 
     /** Formats the effective values as lines of a file; secrets are left out. */

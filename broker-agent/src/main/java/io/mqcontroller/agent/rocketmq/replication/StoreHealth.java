@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.spi.StoreCondition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -21,19 +22,24 @@ public final class StoreHealth {
     private final Path folder;
     private final Supplier<RunningFlags> flags;
     private final BooleanSupplier nearlyFull;
-    private volatile boolean tookLastProbe = true;
+    private final BooleanSupplier closeToLimit;
+    private volatile Optional<String> failedProbe = Optional.empty();
+    private volatile StoreCondition condition = StoreCondition.HEALTHY;
 
-    StoreHealth(Path folder, Supplier<RunningFlags> flags, BooleanSupplier nearlyFull) {
+    StoreHealth(Path folder, Supplier<RunningFlags> flags, BooleanSupplier nearlyFull, BooleanSupplier closeToLimit) {
+        this.closeToLimit = closeToLimit;
         this.folder = folder;
         this.flags = flags;
         this.nearlyFull = nearlyFull;
     }
 
     public static StoreHealth of(MessageStore store) {
+        StoreReserve reserve = new StoreReserve(store);
         return new StoreHealth(
                 Path.of(store.getMessageStoreConfig().getStorePathRootDir()),
                 store::getRunningFlags,
-                new StoreReserve(store)::isReached);
+                reserve::isReached,
+                reserve::isCloseToLimit);
     }
 
     /**
@@ -41,14 +47,25 @@ public final class StoreHealth {
      * go on acknowledging what it writes into the memory of a disk that has failed.
      */
     public boolean takesWrites() {
-        return tookLastProbe && flags.get().isWriteable() && !nearlyFull.getAsBoolean();
+        return !flags.get().isFenced() && rejection().isEmpty();
     }
 
     /** The reason why the store would not take writes, if there is one. Blocks as long as the disk does. */
     public Optional<String> problem() {
-        Optional<String> failed = failedWrite();
-        tookLastProbe = failed.isEmpty();
-        return failed.or(this::refusal);
+        failedProbe = failedWrite();
+        Optional<String> rejection = rejection();
+        condition = new StoreCondition(rejection, closeToLimit.getAsBoolean());
+        return rejection;
+    }
+
+    /** What {@link #problem} has last found. */
+    public StoreCondition condition() {
+        return condition;
+    }
+
+    private Optional<String> rejection() {
+        Optional<String> failed = failedProbe;
+        return failed.isPresent() ? failed : refusal();
     }
 
     private Optional<String> failedWrite() {

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import java.io.File;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.logfile.MappedFile;
 
@@ -16,6 +18,14 @@ final class StoreReserve {
 
     /** Of a small disk only this part is kept free: less than the tenth that RocketMQ wants. */
     private static final int PART_OF_A_DISK = 16;
+
+    /** RocketMQ keeps {@code diskSpaceWarningLevelRatio} within these bounds. */
+    private static final int MIN_LIMIT_PERCENT = 35;
+
+    private static final int MAX_LIMIT_PERCENT = 90;
+
+    /** How far below that limit a disk counts as nearly full. */
+    private static final int WARNING_PERCENT = 5;
 
     private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -33,13 +43,26 @@ final class StoreReserve {
         Look look = last;
         long nowNanos = System.nanoTime();
         if (nowNanos - look.atNanos() >= LOOK_EVERY_NANOS) {
-            // The log may be on other disks than the queues.
-            MappedFile log = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
-            File root = new File(store.getMessageStoreConfig().getStorePathRootDir());
-            look = new Look(nowNanos, isReachedAt(root) || (log != null && isReachedAt(log.getFile())));
+            look = new Look(nowNanos, disks().anyMatch(StoreReserve::isReachedAt));
             last = look;
         }
         return look.reached();
+    }
+
+    /** Whether a disk is close to the usage at which RocketMQ rejects sends, or beyond it. */
+    boolean isCloseToLimit() {
+        int limit = Math.max(
+                MIN_LIMIT_PERCENT,
+                Math.min(MAX_LIMIT_PERCENT, store.getMessageStoreConfig().getDiskSpaceWarningLevelRatio()));
+        return disks().anyMatch(disk ->
+                Math.round(100 * UtilAll.getDiskPartitionSpaceUsedPercent(disk.getPath())) > limit - WARNING_PERCENT);
+    }
+
+    /** The log may be on another disk than the queues. */
+    private Stream<File> disks() {
+        MappedFile log = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
+        File root = new File(store.getMessageStoreConfig().getStorePathRootDir());
+        return log == null ? Stream.of(root) : Stream.of(root, log.getFile());
     }
 
     private static boolean isReachedAt(File file) {

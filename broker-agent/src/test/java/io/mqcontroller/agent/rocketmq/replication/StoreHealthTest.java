@@ -23,7 +23,7 @@ class StoreHealthTest {
     private final RunningFlags flags = new RunningFlags();
 
     private Optional<String> problem() {
-        return new StoreHealth(folder, () -> flags, () -> false).problem();
+        return new StoreHealth(folder, () -> flags, () -> false, () -> false).problem();
     }
 
     /** The causes for which RocketMQ refuses messages, each with a word from the expected text. */
@@ -81,7 +81,7 @@ class StoreHealthTest {
     @Test
     void diskThatTakesNoByteGetsNoMessageUntilItDoesAgain() throws IOException {
         Path missing = folder.resolve("missing");
-        StoreHealth health = new StoreHealth(missing, () -> flags, () -> false);
+        StoreHealth health = new StoreHealth(missing, () -> flags, () -> false, () -> false);
         assertTrue(health.problem().isPresent());
         assertFalse(health.takesWrites());
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.fault;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,15 @@ public final class Disks implements AutoCloseable {
 
     public void fill(Path store) {
         diskAt(store).fill();
+    }
+
+    public void fillTo(Path store, int percent) {
+        diskAt(store).fillTo(percent);
+    }
+
+    /** See {@link SmallDisk#stall}. */
+    public void stall(Path store, Duration length) {
+        diskAt(store).stall(length);
     }
 
     public void makeRoom(Path store) {

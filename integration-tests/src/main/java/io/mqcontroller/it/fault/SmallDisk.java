@@ -1,10 +1,13 @@
 package io.mqcontroller.it.fault;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -78,6 +81,25 @@ public final class SmallDisk implements AutoCloseable {
                 throw new UncheckedIOException("the disk is not full", full);
             }
         }
+    }
+
+    /** Fills this share of the disk without writing it. */
+    public void fillTo(int percent) {
+        File disk = folder.toFile();
+        long bytes = disk.getUsableSpace() - disk.getTotalSpace() * (100 - percent) / 100;
+        NetworkCommand.run("fallocate", "-l", Long.toString(bytes), filler.toString());
+    }
+
+    /** Blocks every write for this long, and returns afterwards. The disk resumes even if this JVM is killed meanwhile. */
+    public void stall(Duration length) {
+        NetworkCommand.run(
+                "setsid",
+                "-w",
+                "sh",
+                "-c",
+                "fsfreeze -f \"$0\" && sleep $1; fsfreeze -u \"$0\"",
+                folder.toString(),
+                BigDecimal.valueOf(length.toMillis(), 3).toPlainString());
     }
 
     /** Takes back what {@link #fill} wrote. */

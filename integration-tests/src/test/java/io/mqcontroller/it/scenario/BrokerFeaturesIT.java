@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Features of RocketMQ's broker beside the agent: a planned switch-over, a killed master and its return.
+ * Features of RocketMQ's broker beside the agent: a switchover, a killed master, its return, and a period without a master.
  */
 class BrokerFeaturesIT {
     /** A feature, and the keys that switch it on. */
@@ -34,7 +34,7 @@ class BrokerFeaturesIT {
 
     @ParameterizedTest
     @EnumSource
-    void aMasterIsReplacedAndComesBack(Feature feature) throws IOException {
+    void aMasterIsReplacedAndComesBack(Feature feature) throws IOException, InterruptedException {
         Path tier = Folders.temporary("tier");
         TestCluster.Builder builder = TestCluster.of("feature")
                 .longTimeouts()
@@ -43,6 +43,7 @@ class BrokerFeaturesIT {
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
                 .brokerKey("haMaxTimeSlaveNotCatchup", "4000")
+                .brokerKey("timerWheelEnable", "true")
                 .brokerKey("tieredStoreFilePath", tier.toString());
         for (String key : feature.keys.split(" ")) {
             builder.brokerKey(key.split("=")[0], key.split("=")[1]);
@@ -51,6 +52,7 @@ class BrokerFeaturesIT {
             SwitchOver.run(cluster, feature.name());
             AgentFailover.run(cluster, Fault.KILLED, feature.name(), true);
             SwitchOver.run(cluster, feature.name());
+            MasterlessPeriod.run(cluster);
         } finally {
             Folders.delete(tier);
         }

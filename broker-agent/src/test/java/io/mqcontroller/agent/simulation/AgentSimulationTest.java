@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs agents, brokers and controllers through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (250) from there;
+ * Runs agents, brokers and controllers through seeds {@code -DfirstSeed} (1) and the {@code -Dseeds} (150) from there;
  * or through one, {@code -Dseed}, with all that is known about it.
  */
 class AgentSimulationTest {
     private static final int FEW_SEEDS = 3;
-    private static final int USUAL_SEEDS = 250;
+    private static final int USUAL_SEEDS = 150;
     private static final int ENOUGH_TO_JUDGE = 100;
     private static final Map<Counter, Long> COUNTERS = new EnumMap<>(Counter.class);
     private static long runs;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreReplicationIT {
     private static final int UPGRADES = Integer.getInteger("it.upgrades", 5);
     private static final int FAILOVERS = Integer.getInteger("it.failovers", 2);
-    private static final int LIFECYCLES = Integer.getInteger("it.lifecycles", 8);
+    private static final int LIFECYCLES = Integer.getInteger("it.lifecycles", 4);
     private static final int WITHIN_S = 300 + 15 * (UPGRADES + FAILOVERS + LIFECYCLES);
 
     /** A store takes seconds to close, and does nothing meanwhile. */

@@ -54,11 +54,18 @@ public enum RequestKind {
     /** Changes what slaves copy from their master. A slave would confirm it, and then lose it. */
     CHANGE(
             List.of(SERVE, SERVE, FORWARD, FORWARD, FORWARD, FORWARD, FORWARD),
-            "UPDATE_AND_CREATE_TOPIC UPDATE_AND_CREATE_TOPIC_LIST UPDATE_AND_CREATE_STATIC_TOPIC DELETE_TOPIC_IN_BROKER"
-                    + " DELETE_TOPIC_IN_BROKER_LIST UPDATE_AND_CREATE_SUBSCRIPTIONGROUP"
-                    + " UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST DELETE_SUBSCRIPTIONGROUP DELETE_SUBSCRIPTION_GROUP_LIST"
+            "UPDATE_AND_CREATE_TOPIC UPDATE_AND_CREATE_TOPIC_LIST UPDATE_AND_CREATE_STATIC_TOPIC"
+                    + " UPDATE_AND_CREATE_SUBSCRIPTIONGROUP UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST"
                     + " UPDATE_AND_GET_GROUP_FORBIDDEN SET_MESSAGE_REQUEST_MODE INVOKE_BROKER_TO_RESET_OFFSET"
                     + " CLONE_GROUP_OFFSET RESUME_CHECK_HALF_MESSAGE"),
+
+    /**
+     * Cannot be undone, so a former master sends its caller to look at the group again. Other slaves forward it, because RocketMQ's
+     * admin client deletes a topic at every replica.
+     */
+    DELETION(
+            List.of(SERVE, SERVE, FORWARD, REJECT, FORWARD, FORWARD, REJECT),
+            "DELETE_TOPIC_IN_BROKER DELETE_TOPIC_IN_BROKER_LIST DELETE_SUBSCRIPTIONGROUP DELETE_SUBSCRIPTION_GROUP_LIST"),
 
     /** Changes users or ACLs. {@code mqadmin -c} sends it to every replica, in any order; see {@link RepeatedChanges}. */
     ACCESS_CHANGE(
@@ -124,7 +131,7 @@ public enum RequestKind {
     }
 
     boolean changesMetadata() {
-        return this == CHANGE || this == ACCESS_CHANGE;
+        return this == CHANGE || this == DELETION || this == ACCESS_CHANGE;
     }
 
     /** Whether RocketMQ may hold it until a message arrives. */

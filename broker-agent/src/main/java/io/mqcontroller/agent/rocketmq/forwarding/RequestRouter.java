@@ -113,8 +113,18 @@ public final class RequestRouter {
                 case SERVE, HOLD, COPY ->
                     permitted || hasUsableCopy(kind) ? serve(ctx, request) : forward(kind, ctx, request);
                 case FORWARD -> forward(kind, ctx, request);
-                case REJECT -> WriteAnswers.refused(request);
+                case REJECT -> rejection(kind, request);
             };
+        }
+
+        private RemotingCommand rejection(RequestKind kind, RemotingCommand request) {
+            if (!kind.changesMetadata()) {
+                return WriteAnswers.refused(request);
+            }
+            String master = broker.followedMaster().map(followed -> " " + followed.address()).orElse("");
+            return RemotingCommand.createResponseCommand(
+                    ResponseCode.SERVICE_NOT_AVAILABLE,
+                    "this broker is not the master, and no master has confirmed the change; repeat it on the master" + master);
         }
 
         private boolean hasUsableCopy(RequestKind kind) {
@@ -155,14 +165,8 @@ public final class RequestRouter {
             if (kind.isPoll()) {
                 return Optional.of(LongPolls.emptyResponse(kind, request));
             }
-            if (kind.changesMetadata()) {
-                return Optional.of(RemotingCommand.createResponseCommand(
-                        ResponseCode.SERVICE_NOT_AVAILABLE,
-                        "this broker is not the master, and no master has confirmed the change;"
-                                + " check the group with mqctl group describe, and repeat the change on its master"));
-            }
             if (forwarding.isStopping() || kind.routeIn(RoutingState.FENCED) != Route.SERVE || !hasUsableCopy(kind)) {
-                return kind == RequestKind.OFFSET_QUERY ? Optional.empty() : Optional.of(WriteAnswers.refused(request));
+                return kind == RequestKind.OFFSET_QUERY ? Optional.empty() : Optional.of(rejection(kind, request));
             }
             try {
                 return Optional.ofNullable(serve(ctx, request));

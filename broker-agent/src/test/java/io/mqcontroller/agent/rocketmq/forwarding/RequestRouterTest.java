@@ -268,4 +268,15 @@ class RequestRouterTest extends RoutingFixture {
         nowMs.set(RELAY_MS);
         assertNotNull(replies.processRequest(client, toGone), "long after the promotion");
     }
+
+    @Test
+    void aFormerMasterRejectsADeletionAndNamesTheMaster() throws Exception {
+        forwarding.beginSwitchover();
+        follow(true);
+
+        arrive(request(RequestCode.DELETE_TOPIC_IN_BROKER));
+
+        assertTrue(next(responses).getRemark().endsWith("repeat it on the master " + MASTER));
+        assertTrue(servedHere.isEmpty() && forwarded.isEmpty());
+    }
 }

@@ -26,10 +26,14 @@ record BrokerRoleSteps(
         ConfirmedHaService replication,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
+    /** For the second write of a request that continues on another thread. It is not counted, but no new one begins. */
+    private static final long UNCOUNTED_WRITES_END_WITHIN_MS = 30;
+
     @Override
-    public void stopWriting() {
+    public void stopWriting() throws InterruptedException {
         services.stop();
         writes.awaitNoneOrThrow();
+        Thread.sleep(UNCOUNTED_WRITES_END_WITHIN_MS);
         consumers.onDemotion();
     }
 

@@ -73,10 +73,7 @@ public final class OwnWrites implements PutMessageHook {
 
     private enum Writer {
         IGNORES_REJECTIONS,
-        KEEPS_ITS_PLACE,
-
-        /** Its thread must not wait. */
-        REQUEST
+        KEEPS_ITS_PLACE
     }
 
     /**
@@ -104,18 +101,12 @@ public final class OwnWrites implements PutMessageHook {
                 || !(any instanceof MessageExtBrokerInner message)) {
             return null;
         }
-        Original original = new Original(message);
-        PutMessageResult first = attempt(message);
-        if (isFinal(first)) {
-            return first;
-        }
-        Writer writer = writer();
-        return writer == Writer.REQUEST ? first : retry(writer, message, original, first);
+        return writer().map(writer -> store(writer, message)).orElse(null);
     }
 
-    private PutMessageResult retry(
-            Writer writer, MessageExtBrokerInner message, Original original, PutMessageResult first) {
-        PutMessageResult result = first;
+    private PutMessageResult store(Writer writer, MessageExtBrokerInner message) {
+        Original original = new Original(message);
+        PutMessageResult result = attempt(message);
         boolean warned = false;
         for (long pauseMs = 0; !isFinal(result); pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs + POLL_MS)) {
             if (pauseMs == MAX_PAUSE_MS && !warned) {
@@ -175,9 +166,10 @@ public final class OwnWrites implements PutMessageHook {
         return (append != null && append.isOk()) || PERMANENT.contains(result.getPutMessageStatus());
     }
 
-    private static Writer writer() {
-        return STACK.walk(frames ->
-                frames.flatMap(frame -> serviceOf(frame).stream()).findFirst().orElse(Writer.REQUEST));
+    /** Empty for the later steps of a client's request. They may run on the thread that reads the slaves' confirmations. */
+    private static Optional<Writer> writer() {
+        return STACK.walk(
+                frames -> frames.flatMap(frame -> serviceOf(frame).stream()).findFirst());
     }
 
     private static Optional<Writer> serviceOf(StackWalker.StackFrame frame) {

@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
@@ -140,6 +142,16 @@ class OwnWritesTest extends StoreScenario {
 
         assertEquals(List.of(false), noneRunning);
         assertTrue(writes.awaitNone(0));
+    }
+
+    @Test
+    void aWriteThatBelongsToNoServiceWaitsForNoSlave() {
+        store.getMessageStoreConfig().setSlaveTimeout(60_000);
+        store.getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        ((ConfirmedHaService) store.getHaService()).setSyncStateSet(Set.of(1L, 2L));
+
+        assertFalse(store.asyncPutMessage(StoreReplica.message("acknowledgement", Map.of()))
+                .isDone());
     }
 
     private void assertStoredOnce(Service service, String cause, Function<MessageExt, PutMessageResult> failure)

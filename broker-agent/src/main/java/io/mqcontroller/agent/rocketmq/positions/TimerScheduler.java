@@ -257,6 +257,7 @@ public final class TimerScheduler {
                 Optional<TimerRequest> message = queue.readAt(entry.logOffset(), entry.messageBytes());
                 if (message.isPresent() && !recentRolls.hasCopyOf(message.get())) {
                     roll(message.get());
+                    timer.addMetric(message.get().getMsg(), -1);
                 }
                 missedRolls.remove();
             }
@@ -268,7 +269,6 @@ public final class TimerScheduler {
             if (timer.doPut(copy, true) == TimerMessageStore.PUT_NEED_RETRY) {
                 throw new IllegalStateException("a timed message could not be stored again; store.log has the cause");
             }
-            timer.addMetric(message.getMsg(), -1);
         }
 
         @Override
@@ -283,10 +283,11 @@ public final class TimerScheduler {
             }
             boolean scheduled = false;
             try {
-                files.schedule(message, slots.baseOf(message), slotMs);
-                // The wheel may have been read past this slot.
+                // The wheel may have been read past a slot before the write time.
                 if (leading && slotMs < writeMs) {
                     roll(message);
+                } else {
+                    files.schedule(message, slots.baseOf(message), slotMs);
                 }
                 scheduled = true;
             } catch (Exception e) {

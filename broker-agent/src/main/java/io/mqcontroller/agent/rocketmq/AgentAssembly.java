@@ -336,13 +336,17 @@ final class AgentAssembly {
     }
 
     void schedulePeriodicTasks() {
+        smallFiles.start();
+        certificates.start(broker);
+    }
+
+    /** Needs the store to be started. */
+    private void scheduleReplicationTasks() {
         repeat(roles::connectNow, CONNECT_PERIOD_MS);
         repeat(losses::removeExpired, TimeUnit.HOURS.toMillis(1));
         repeat(replication::disconnectOvertakenSlaves, 1_000);
         repeat(replication::disconnectRemovedSlaves, 1_000);
         repeat(this::checkRebuild, 1_000);
-        smallFiles.start();
-        certificates.start(broker);
     }
 
     private void repeat(Runnable task, long periodMs) {
@@ -372,6 +376,7 @@ final class AgentAssembly {
 
     /** Needs the broker's ports to be open: a broker that clients cannot reach must not be elected. */
     void start() throws IOException {
+        scheduleReplicationTasks();
         comparer.ifPresent(LogComparer::start);
         virtualIp.start();
         extent.start();

@@ -25,9 +25,19 @@ final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler {
         if (cause instanceof OutOfMemoryError && isWanted()) {
             System.err.println("mqbroker: exiting because it is out of memory: " + cause.getMessage());
             Runtime.getRuntime().halt(EXIT_CODE);
-        } else if (cause instanceof AgentFailure) {
+        } else if (cause instanceof AgentFailure && !isStopping()) {
             System.err.println("mqbroker: exiting because " + cause.getMessage());
             Runtime.getRuntime().halt(cause.getCause() instanceof OutOfMemoryError ? EXIT_CODE : EXIT_AGENT_FAILED);
+        }
+    }
+
+    /** A graceful stop must finish closing the store. */
+    private static boolean isStopping() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException inProgress) {
+            return true;
         }
     }
 

@@ -342,8 +342,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
-    public StoreCondition storeCondition() {
-        return health.condition();
+    public Optional<StoreCondition> storeCondition() {
+        return Optional.of(health.condition());
     }
 
     @Override

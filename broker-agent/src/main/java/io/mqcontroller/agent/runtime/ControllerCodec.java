@@ -150,7 +150,7 @@ public final class ControllerCodec {
         replica.durability().ifPresent(settings -> status.setDurability(durability(settings)));
         replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
         replica.cutOff().ifPresent(status::setCutOff);
-        StoreCondition store = replica.storeCondition();
+        StoreCondition store = replica.storeCondition().orElse(StoreCondition.HEALTHY);
         // The probe that would update the condition hangs with the disk.
         String rejection = heartbeat.unfit().equals(StoreProbe.NOT_RESPONDING)
                 ? heartbeat.unfit()

@@ -127,9 +127,9 @@ public interface BrokerReplica {
         return Optional.empty();
     }
 
-    /** Called for each heartbeat, from any thread. Must not touch the disk. */
-    default StoreCondition storeCondition() {
-        return StoreCondition.HEALTHY;
+    /** Whether the store would accept a send; empty if unknown. From any thread, and without touching the disk. */
+    default Optional<StoreCondition> storeCondition() {
+        return Optional.empty();
     }
 
     /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */

@@ -20,7 +20,7 @@ final class EvictionMutants {
     static AgentInterference measuresOnlyMembers() {
         return beforeEachStep((agent, nowMs) -> straggling(agent).forEach((id, slave) -> {
             if (!agent.status().confirmed().members().contains(id)) {
-                Reflection.call(slave, "restartMeasurement", List.of());
+                Reflection.call(slave, "restartMeasurement", List.of(long.class), nowMs);
             }
         }));
     }

@@ -44,12 +44,15 @@ class PartialFaultCampaignIT {
         boolean acting = random.nextBoolean();
         System.out.println("CAMPAIGN seed " + seed + ": " + faults + (acting ? ", slaves act as master" : ""));
         try (PartialFaultSite site = PartialFaultSite.start(faults.contains(PartialFault.CLOCK_IS_OFF), acting)) {
+            boolean keep = true;
             try {
                 run(site, faults, random, seed);
-            } catch (RuntimeException | AssertionError e) {
-                Path kept = Checkout.root().resolve("integration-tests/target/campaign/partial-" + seed);
-                ProcessLogs.copy(site.cluster().servers().folder(), kept);
-                throw e;
+                keep = Boolean.getBoolean("campaign.keep");
+            } finally {
+                if (keep) {
+                    Path kept = Checkout.root().resolve("integration-tests/target/campaign/partial-" + seed);
+                    ProcessLogs.copy(site.cluster().servers().folder(), kept);
+                }
             }
         }
     }

@@ -121,10 +121,13 @@ public final class RequestRouter {
             if (!kind.changesMetadata()) {
                 return WriteAnswers.refused(request);
             }
-            String master = broker.followedMaster().map(followed -> " " + followed.address()).orElse("");
+            String master = broker.followedMaster()
+                    .map(followed -> " " + followed.address())
+                    .orElse("");
             return RemotingCommand.createResponseCommand(
                     ResponseCode.SERVICE_NOT_AVAILABLE,
-                    "this broker is not the master, and no master has confirmed the change; repeat it on the master" + master);
+                    "this broker is not the master, and no master has confirmed the change; repeat it on the master"
+                            + master);
         }
 
         private boolean hasUsableCopy(RequestKind kind) {

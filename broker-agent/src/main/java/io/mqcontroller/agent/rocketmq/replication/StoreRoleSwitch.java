@@ -36,6 +36,9 @@ public final class StoreRoleSwitch {
     private volatile SlaveRole following;
     private volatile MasterRole leading;
 
+    /** Of the master that is followed; empty if the controllers have not named it. */
+    private String haAddress = "";
+
     /** The steps of a switch that lie outside the store. Each may block, and is safe to repeat. */
     public interface Broker {
         /** Returns when nothing can be appended any more, neither for a client nor by a service of the broker. */
@@ -169,17 +172,23 @@ public final class StoreRoleSwitch {
     }
 
     /** Sets the address from which a slave replicates; an empty one is not known yet. */
-    public void followHaAddress(String masterHaAddress) {
+    public synchronized void followHaAddress(String masterHaAddress) {
         if (!masterHaAddress.isEmpty()) {
+            haAddress = masterHaAddress;
             replication.updateHaMasterAddress(masterHaAddress);
             connectNow();
         }
     }
 
     /** Makes a disconnected slave connect now. RocketMQ waits 5 s between attempts; a new master is usually ready much sooner. */
-    public void connectNow() {
+    public synchronized void connectNow() {
         HAClient client = replication.getHAClient();
         if (following != null && client != null && client.getCurrentState() == HAConnectionState.READY) {
+            // With enableSlaveActingMaster, RocketMQ clears or replaces both addresses by what a name server lists.
+            client.updateMasterAddress(following.masterAddress());
+            if (!haAddress.isEmpty()) {
+                client.updateHaMasterAddress(haAddress);
+            }
             client.wakeup();
         }
     }
@@ -194,6 +203,7 @@ public final class StoreRoleSwitch {
     private synchronized void leaveRole() {
         following = null;
         leading = null;
+        haAddress = "";
     }
 
     private void stopFollowingQueues() {

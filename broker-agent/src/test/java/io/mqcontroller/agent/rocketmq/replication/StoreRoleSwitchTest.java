@@ -48,6 +48,19 @@ class StoreRoleSwitchTest extends StoreScenario {
     }
 
     @Test
+    void aSlaveReconnectsAfterRocketMqHasClearedItsMastersAddress() throws Exception {
+        second.store().updateHaMasterAddress(null);
+        first.replication().destroyConnections();
+
+        StoreReplica.within("the slave is connected again").until(() -> {
+            second.roles().connectNow();
+            return !first.replication().getConnectionList().isEmpty();
+        });
+
+        assertReplicates(first, second);
+    }
+
+    @Test
     void replicasThatLeaveTheirGroupStopReplicating() throws Exception {
         second.roles().leaveGroup();
         first.roles().leaveGroup();

@@ -43,9 +43,10 @@ class PartialFaultCampaignIT {
         List<PartialFault> faults = draw(seed, random);
         boolean acting = random.nextBoolean();
         System.out.println("CAMPAIGN seed " + seed + ": " + faults + (acting ? ", slaves act as master" : ""));
-        try (PartialFaultSite site = PartialFaultSite.start(faults.contains(PartialFault.CLOCK_IS_OFF), acting)) {
+        try (PartialFaultSite site = PartialFaultSite.prepare(faults.contains(PartialFault.CLOCK_IS_OFF), acting)) {
             boolean keep = true;
             try {
+                site.start();
                 run(site, faults, random, seed);
                 keep = Boolean.getBoolean("campaign.keep");
             } finally {

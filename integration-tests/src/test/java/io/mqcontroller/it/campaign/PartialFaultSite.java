@@ -20,7 +20,7 @@ record PartialFaultSite(Network network, Disks disks, WallClocks clocks, Referen
     private static final String TIMER_WINDOW_S = "3";
 
     /** @param withClocks false: the clocks cannot be set, and the brokers run faster */
-    static PartialFaultSite start(boolean withClocks, boolean slavesActAsMaster) {
+    static PartialFaultSite prepare(boolean withClocks, boolean slavesActAsMaster) {
         Network network = Network.open();
         Disks disks = new Disks();
         WallClocks clocks = new WallClocks();
@@ -33,10 +33,13 @@ record PartialFaultSite(Network network, Disks disks, WallClocks clocks, Referen
                 .brokerKey("cleanResourceInterval", "1000")
                 .brokerKey("enableSlaveActingMaster", Boolean.toString(slavesActAsMaster))
                 .brokerKey("enableRemoteEscape", Boolean.toString(slavesActAsMaster));
-        return new PartialFaultSite(network, disks, clocks, ReferenceCluster.startSecured(builder, cluster -> {
-            cluster.servers().brokers().forEach(broker -> disks.mountAt(broker.store()));
-            cluster.servers().heal();
-        }));
+        // The cluster starts afterwards, so that a failed start leaves no disk or network to the next seed.
+        return new PartialFaultSite(network, disks, clocks, ReferenceCluster.startSecured(builder, unstarted -> {}));
+    }
+
+    void start() {
+        brokers().forEach(broker -> disks.mountAt(broker.store()));
+        cluster.servers().heal();
     }
 
     List<Broker> brokers() {

@@ -74,6 +74,24 @@ class ClientWaitsIT extends ClusterScenario {
     }
 
     @Test
+    void aRequesterReceivesRepliesAfterAnEarlierConnectionHasEnded() throws IOException {
+        Broker master = cluster.master();
+        createTopic(master, "reconnected");
+        try (WireClient replier = client(master.address(), "replier", "reconnected");
+                WireClient earlier = client(master.address(), "reconnecting", "reconnected");
+                WireClient current = client(master.address(), "reconnecting", "reconnected")) {
+            earlier.heartbeat();
+            current.heartbeat();
+
+            earlier.unregisterProducer();
+
+            int reply = replier.beginReplyTo("reconnecting");
+            current.confirmReply();
+            assertEquals(0, replier.await(reply).code());
+        }
+    }
+
+    @Test
     void aKilledMastersPortsAreKeptOnlyIfThereIsASuccessor() throws IOException {
         Broker first = cluster.master();
         createTopic(first, "ports");

@@ -24,6 +24,7 @@ final class WireClient implements AutoCloseable {
     private static final int PULL = 11;
     private static final int MAX_OFFSET = 30;
     private static final int HEARTBEAT = 34;
+    private static final int UNREGISTER = 35;
     private static final int CHECK_TRANSACTION = 39;
     private static final int REBALANCE = 40;
     private static final int LOCK = 41;
@@ -78,6 +79,11 @@ final class WireClient implements AutoCloseable {
         """
                         .formatted(id, producers, topic);
         succeed(HEARTBEAT, Map.of(), body);
+    }
+
+    /** Has the effect of a closed connection, and is confirmed. */
+    void unregisterProducer() throws IOException {
+        succeed(UNREGISTER, Map.of("clientID", id, "producerGroup", topic), "");
     }
 
     void heartbeatAsConsumer() throws IOException {

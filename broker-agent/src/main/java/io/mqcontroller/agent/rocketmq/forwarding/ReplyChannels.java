@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
-import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ProducerChangeListener;
 import org.apache.rocketmq.broker.client.ProducerGroupEvent;
@@ -9,14 +8,14 @@ import org.apache.rocketmq.broker.client.ProducerManager;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps a producer reachable for replies when its forwarded connection closes. RocketMQ remembers one connection for each client, and
- * forgets it permanently when any connection of that client ends.
+ * Keeps a producer reachable for replies when one of its connections closes: a forwarded one, or one from before a fault. RocketMQ
+ * remembers one connection for each client, and forgets it permanently when any connection of that client ends.
  */
 @NullMarked
 public record ReplyChannels(ProducerManager producers) implements ProducerChangeListener {
     @Override
     public void handle(ProducerGroupEvent event, String group, ClientChannelInfo closed) {
-        if (event == ProducerGroupEvent.CLIENT_UNREGISTER && ForwardedConnection.isForwarded(closed.getChannel())) {
+        if (event == ProducerGroupEvent.CLIENT_UNREGISTER) {
             ClientInternals.connectionsOf(producers, group).stream()
                     .filter(other -> other.getClientId().equals(closed.getClientId())
                             && other.getChannel().isActive())

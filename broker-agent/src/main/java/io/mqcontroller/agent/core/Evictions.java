@@ -13,8 +13,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Decides which slaves leave a master's SyncStateSet, and when they may return. One instance serves one masterEpoch.
  *
- * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves much sooner, whether it delays the commit log or the broker metadata. It is measured against the other members, not against the master, so a slow or isolated master finds no straggler, and
- * enough members always remain. A member in another zone is also measured against the best such member, so one of those remains.
+ * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves
+ * much sooner, whether it delays the commit log or the broker metadata. It is measured against the other members, not against the
+ * master, so a slow or isolated master finds no straggler, and enough members always remain. A member in another zone is also measured
+ * against the best such member, so one of those remains.
  *
  * <p>A master that reaches too few slaves, although the controllers receive their heartbeats, is isolated. It evicts none of them,
  * because only a member can replace it.

@@ -17,7 +17,8 @@ import org.apache.rocketmq.store.timer.TimerRequest;
 
 /**
  * Keeps a slave's timer wheel at exactly the master's position in the timer's queue, so that a promotion neither skips nor repeats a
- * message. RocketMQ moves that position back without removing entries, and ignores truncations. On a master, RocketMQ's threads schedule. Both use the same {@link TimerSlots}.
+ * message. RocketMQ moves that position back without removing entries, and ignores truncations. On a master, RocketMQ's threads
+ * schedule. Both use the same {@link TimerSlots}.
  */
 public final class TimerScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");

@@ -298,7 +298,7 @@ public final class StoreReplica implements AutoCloseable {
 
     /** For its next connection. */
     void copyFrom(int haPort) {
-        replication.updateHaMasterAddress("127.0.0.1:" + haPort);
+        roles.followHaAddress("127.0.0.1:" + haPort);
     }
 
     /** Copies nothing more by itself. */

@@ -9,12 +9,14 @@ import io.mqcontroller.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** RocketMQ's proxy in the process of a broker. */
 class ProxyIT {
-    @Test
-    void clientsOfTheProxyFollowTheMaster() throws IOException {
+    @ParameterizedTest(name = "after a period without a master: {0}")
+    @ValueSource(booleans = {false, true})
+    void clientsOfTheProxyFollowTheMaster(boolean masterless) throws IOException, InterruptedException {
         try (TestCluster cluster = TestCluster.of("proxy")
                 .longTimeouts()
                 .version("5.5.1-proxy")
@@ -43,7 +45,11 @@ class ProxyIT {
             try (ClientProcess producer =
                     ClientProcess.producer(cluster.folder(), "127.0.0.1:" + port, "by-proxy", "by-proxy", 50, 1_000)) {
                 cluster.await("the proxy passes messages on", 60, () -> acknowledged(producer) > 50);
-                AgentFailover.killMaster(cluster);
+                if (masterless) {
+                    MasterlessPeriod.run(cluster);
+                } else {
+                    AgentFailover.killMaster(cluster);
+                }
                 long before = acknowledged(producer);
                 cluster.await("the proxy has found the next master", 60, () -> acknowledged(producer) > before + 50);
                 producer.finish();

@@ -23,6 +23,7 @@ class ProxyIT {
                 .controllers(1)
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("timerWheelEnable", "true")
                 .start()) {
             int port = Ports.free();
             Files.writeString(

@@ -102,7 +102,7 @@ public final class EndReport implements AutoCloseable {
         }
     }
 
-    synchronized boolean isAnswered() {
+    public synchronized boolean isAnswered() {
         return newest.getMasterEpoch() > 0;
     }
 

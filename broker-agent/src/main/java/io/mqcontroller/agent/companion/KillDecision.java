@@ -13,7 +13,11 @@ final class KillDecision {
     /** After its disk has responded, a process needs a moment to show that it runs. */
     static final long RESUME_MS = 1_500;
 
+    /** Reading the state of several hundred threads takes long on a busy machine, so it overlaps with the election. */
+    private static final long DISK_CHECK_PERIOD_MS = 750;
+
     private boolean foreseen;
+    private long diskCheckDueMs = Long.MIN_VALUE;
     private long notBeforeMs = Long.MIN_VALUE;
 
     enum Verdict {
@@ -29,18 +33,18 @@ final class KillDecision {
         }
     }
 
-    /**
-     * @param dispensable see {@link EndReport#isDispensable}
-     * @param waitsForDisk is asked only when it matters
-     */
+    /** @param dispensable see {@link EndReport#isDispensable} */
     Verdict decide(long nowMs, boolean replaced, Optional<Boolean> dispensable, BooleanSupplier waitsForDisk) {
+        if (nowMs >= diskCheckDueMs) {
+            diskCheckDueMs = nowMs + DISK_CHECK_PERIOD_MS;
+            if (waitsForDisk.getAsBoolean()) {
+                notBeforeMs = diskCheckDueMs + RESUME_MS;
+            }
+        }
         if (!replaced) {
             // A new master is below its minimum until a slave has joined. Waiting for that would delay the clients.
             foreseen = dispensable.orElse(false);
             return Verdict.NO_SUCCESSOR;
-        }
-        if (waitsForDisk.getAsBoolean()) {
-            notBeforeMs = nowMs + RESUME_MS;
         }
         if (nowMs < notBeforeMs) {
             foreseen = false;

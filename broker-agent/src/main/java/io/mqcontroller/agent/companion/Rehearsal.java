@@ -32,6 +32,7 @@ public final class Rehearsal implements Runnable {
             while (!isAnswered(awaitWill())) {
                 Thread.sleep(TRY_AGAIN_MS);
             }
+            ProcessHandle.current().parent().ifPresent(broker -> DiskWait.blocks(broker.pid())); // for its classes
             log.accept("the controllers respond, and will be told if the broker ends");
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();

@@ -26,6 +26,7 @@ public final class StandstillWatch implements Runnable {
     private final Consumer<LastWill> whenReplaced;
     private final Consumer<String> log;
     private final Standstill standstill;
+    private volatile Optional<String> successorAtKill = Optional.empty();
 
     /**
      * @param will the newest one; null: none has come yet
@@ -46,6 +47,11 @@ public final class StandstillWatch implements Runnable {
         this.log = log;
         standstill = new Standstill(
                 () -> broker.info().totalCpuDuration().orElse(Duration.ZERO).toMillis());
+    }
+
+    /** The master for which the broker was killed; empty if it was not killed. */
+    public Optional<String> successorAtKill() {
+        return successorAtKill;
     }
 
     /** Until it is interrupted. */
@@ -79,6 +85,7 @@ public final class StandstillWatch implements Runnable {
         KillDecision decision = new KillDecision();
         Verdict verdict = Verdict.NO_SUCCESSOR;
         try (EndReport report = new EndReport(master, access.apply(master.login()))) {
+            report(master, report);
             while (pulse.beats() == beats) {
                 Optional<String> successor = report.successor();
                 Verdict before = verdict;
@@ -94,6 +101,7 @@ public final class StandstillWatch implements Runnable {
                     return;
                 }
                 if (verdict == Verdict.KILL && pulse.beats() == beats) {
+                    successorAtKill = successor;
                     kill();
                     return;
                 }

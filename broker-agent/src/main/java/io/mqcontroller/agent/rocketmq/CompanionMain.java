@@ -56,10 +56,9 @@ public final class CompanionMain {
         Pulse pulse = Pulse.open(memory);
         Files.delete(memory); // which both have open
         ProcessHandle broker = ProcessHandle.current().parent().orElseThrow();
-        Thread watch = start(
-                "standstill-watch",
-                new StandstillWatch(
-                        pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say));
+        StandstillWatch hangs = new StandstillWatch(
+                pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say);
+        Thread watch = start("standstill-watch", hangs);
         Thread rehearsal = start("rehearsal", new Rehearsal(newest::get, access::get, CompanionMain::say));
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
             access.computeIfAbsent(each.login(), CompanionMain::accessBy);
@@ -76,7 +75,7 @@ public final class CompanionMain {
             }
             watch.interrupt();
             rehearsal.interrupt();
-            carryOut(will.get(), access.get(will.get().login()), processFile, ports);
+            carryOut(will.get(), access.get(will.get().login()), processFile, ports, hangs.successorAtKill());
         }
     }
 
@@ -98,7 +97,8 @@ public final class CompanionMain {
         return thread;
     }
 
-    private static void carryOut(LastWill will, ControllerAccess access, Path processFile, ClientPorts ports)
+    private static void carryOut(
+            LastWill will, ControllerAccess access, Path processFile, ClientPorts ports, Optional<String> known)
             throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
         long relayMs = will.port().relayMs();
@@ -116,7 +116,7 @@ public final class CompanionMain {
                     ports.drain(relayMs - Clock.msSince(beganNanos));
                     return;
                 }
-                Optional<String> now = report.successor();
+                Optional<String> now = report.isAnswered() ? report.successor() : known;
                 if (now.isPresent() && !now.equals(master)) {
                     say("master is " + now.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
                     ports.forwardTo(HostPort.resolve(now.get()).get(0));

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +42,17 @@ class KillDecisionTest {
 
         assertEquals(Verdict.DISK_STALL, decision.decide(20_000, true, DISPENSABLE, () -> true));
         assertEquals(Verdict.DISK_STALL, decision.decide(21_000, true, DISPENSABLE, () -> false));
-        assertEquals(Verdict.KILL, decision.decide(20_000 + KillDecision.RESUME_MS, true, DISPENSABLE, () -> false));
+        assertEquals(Verdict.KILL, decision.decide(21_000 + KillDecision.RESUME_MS, true, DISPENSABLE, () -> false));
+    }
+
+    @Test
+    void theKillDoesNotWaitForTheCheckOfTheThreads() {
+        AtomicInteger checks = new AtomicInteger();
+        BooleanSupplier waitsForDisk = () -> checks.incrementAndGet() < 0;
+        decision.decide(0, false, DISPENSABLE, waitsForDisk);
+        assertEquals(1, checks.get(), "checked during the election");
+        assertEquals(Verdict.KILL, decision.decide(100, true, DISPENSABLE, waitsForDisk));
+        assertEquals(1, checks.get());
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the broker to forward to. Belongs to the thread of the {@link Relay}. */
 @NullMarked
 final class MasterLookup {
-    private static final long LOOKUP_PERIOD_MS = 10;
+    static final long LOOKUP_PERIOD_MS = 10;
 
     private final RoutedBroker broker;
     private final BooleanSupplier hasPermit;

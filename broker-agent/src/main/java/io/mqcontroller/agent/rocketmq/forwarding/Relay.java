@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -209,6 +210,11 @@ final class Relay {
     private void onFailure(Entry entry, String master, Throwable failure) {
         if (failure instanceof Forwarder.NotSentException || !entry.kind().storesMessage()) {
             retry(entry);
+            return;
+        }
+        // RocketMQ does not respond to a producer that reports its transaction as undecided.
+        if (entry.request().isOnewayRPC() && failure instanceof TimeoutException) {
+            entry.result().complete(Optional.empty());
             return;
         }
         masters.doubt();

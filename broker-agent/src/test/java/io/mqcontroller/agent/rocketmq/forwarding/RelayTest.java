@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -83,6 +84,27 @@ class RelayTest extends RoutingFixture {
         next(forwarded).response().completeExceptionally(new IOException("connection lost"));
         assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
         assertTrue(forwarded.isEmpty());
+    }
+
+    @Test
+    void anUnansweredOneWayRequestIsNoReasonToDoubtTheMaster() throws Exception {
+        listedMaster = Optional.of(MASTER);
+        RemotingCommand undecided = request(RequestCode.END_TRANSACTION);
+        undecided.markOnewayRPC();
+        arrive(undecided);
+        Forwarded sent = next(forwarded);
+        arrive(send());
+        Forwarded later = next(forwarded);
+        lookups.clear();
+
+        sent.response().completeExceptionally(new TimeoutException());
+        later.respond(ResponseCode.SUCCESS);
+        next(responses);
+        Thread.sleep(2 * MasterLookup.LOOKUP_PERIOD_MS);
+        arrive(send());
+
+        assertEquals(MASTER, next(forwarded).broker());
+        assertTrue(lookups.isEmpty());
     }
 
     @Test

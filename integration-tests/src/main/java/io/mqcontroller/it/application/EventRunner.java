@@ -5,7 +5,6 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.remoting.RemotingClient;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,19 +93,10 @@ public final class EventRunner {
         fault.strike(broker);
         if (wasMaster && fault == Fault.KILLED) {
             // Until then the kernel refuses connections, and no process could hold a send.
-            servers.await("the companion has the master's port", 10, () -> acceptsConnections(broker));
+            servers.await("the companion has the master's port", 10, () -> RemotingClient.canConnect(broker.address()));
         }
         struckMs = System.currentTimeMillis();
         cluster.awaitContinuesWithout(broker);
-    }
-
-    private static boolean acceptsConnections(Broker broker) {
-        try {
-            new RemotingClient(broker.address()).close();
-            return true;
-        } catch (IOException refused) {
-            return false;
-        }
     }
 
     private void restartMaster() {

@@ -125,4 +125,14 @@ public final class RemotingClient implements AutoCloseable {
             // Closed is what was wanted.
         }
     }
+
+    /** Whether a process accepts connections at this address. */
+    public static boolean canConnect(String address) {
+        try {
+            new RemotingClient(address).close();
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
 }

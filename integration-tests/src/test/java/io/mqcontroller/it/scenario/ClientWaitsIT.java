@@ -10,7 +10,6 @@ import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -113,17 +112,8 @@ class ClientWaitsIT extends ClusterScenario {
         Fault.KILLED.strike(second);
 
         cluster.awaitGroup("the group has no master", 60, view -> view.master().isEmpty());
-        cluster.await("the port refuses connections", 60, () -> refuses(second.address()));
+        cluster.await("the port refuses connections", 60, () -> !RemotingClient.canConnect(second.address()));
         assertTrue(second.processes().get(1).isAlive(), "the companion still waits for a successor");
-    }
-
-    private static boolean refuses(String address) throws IOException {
-        try {
-            new RemotingClient(address).close();
-            return false;
-        } catch (ConnectException refused) {
-            return true;
-        }
     }
 
     private boolean switchesOverTo(Broker next) {

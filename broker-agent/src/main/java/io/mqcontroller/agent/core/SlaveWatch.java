@@ -8,12 +8,24 @@ package io.mqcontroller.agent.core;
 final class SlaveWatch {
     private static final long NOT_AHEAD = Long.MAX_VALUE;
     private static final long NOT_STALLED = Long.MAX_VALUE;
+    private static final long NOT_MEASURED = Long.MAX_VALUE;
+
+    /** With all-ack, each send waits this long for a slave that joins. A producer's default timeout is 3 s. */
+    private static final long MAX_JOIN_LAG_MS = 1_000;
+
+    /** Two sampling intervals. */
+    private static final long STEADY_WITHIN_MS = 200;
 
     private long confirmedOffset = CommitRule.NOTHING;
     private long stalledSinceMs = NOT_STALLED;
     private long caughtUpMs;
     private long markOffset;
     private long markMs;
+    /** How long the slave took to reach the last remembered offset, and the one before. */
+    private long lagMs = NOT_MEASURED;
+
+    private long previousLagMs = NOT_MEASURED;
+
     private long gapSinceMs = SharedState.NEVER;
     private long metadataLagMs;
     private long metadataCaughtUpMs;
@@ -46,12 +58,10 @@ final class SlaveWatch {
         } else if (progress.ackOffset() <= aheadOf) {
             aheadOf = NOT_AHEAD;
         }
-        if (progress.ackOffset() >= masterOffset) {
-            caughtUpMs = nowMs;
-            markMs = nowMs;
-            markOffset = masterOffset;
-        } else if (progress.ackOffset() >= markOffset) {
-            caughtUpMs = Math.max(caughtUpMs, markMs);
+        if (progress.ackOffset() >= Math.min(markOffset, masterOffset)) {
+            caughtUpMs = progress.ackOffset() >= masterOffset ? nowMs : Math.max(caughtUpMs, markMs);
+            previousLagMs = lagMs;
+            lagMs = nowMs - markMs;
             markMs = nowMs;
             markOffset = masterOffset;
         }
@@ -59,6 +69,7 @@ final class SlaveWatch {
 
     /** The slave has no connection. */
     void absent(long nowMs) {
+        lagMs = NOT_MEASURED;
         if (gapSinceMs == SharedState.NEVER) {
             gapSinceMs = nowMs;
         }
@@ -89,6 +100,15 @@ final class SlaveWatch {
     /** See {@link SlaveProgress#metadataLagMs}. */
     long metadataLagMs() {
         return metadataLagMs;
+    }
+
+    /**
+     * Whether the slave follows at a short, steady distance. Under load it may never be at the end of the log. A slave whose lag
+     * still falls delays fewer sends if it joins a moment later, and one whose lag rises may be failing.
+     */
+    boolean keepsUp(long nowMs) {
+        return Math.max(lagMs, nowMs - markMs) <= MAX_JOIN_LAG_MS
+                && Math.abs(lagMs - previousLagMs) <= STEADY_WITHIN_MS;
     }
 
     long behindMs(long nowMs) {

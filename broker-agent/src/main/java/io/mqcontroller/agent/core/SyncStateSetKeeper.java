@@ -11,7 +11,8 @@ import java.util.TreeSet;
  * One change at a time; from before it is asked for until its outcome is known, writes are acknowledged by the union of
  * all sets that may be in force.
  *
- * <p>A slave joins in three steps: it has reached the confirm offset; the broker counts it from then on; it has also
+ * <p>A slave joins in three steps: it has reached the confirm offset, or {@linkplain SlaveWatch#keepsUp keeps up}; the broker
+ * counts it from then on; it has also
  * reached what the broker held when it began to count it. So nothing was ever acknowledged that it lacks.
  *
  * <p>No slave joins while this broker is bound by a promise that it gave as slave. The old master may be acknowledging
@@ -26,6 +27,9 @@ final class SyncStateSetKeeper implements AgentTask {
 
     /** The same while a new master holds writes for them. */
     private static final long URGENT_LOOK_MS = 4;
+
+    /** Between two measurements of the lag of a slave outside the set. */
+    private static final long LAG_SAMPLE_MS = 100;
 
     /** After a rejected join below the minimum. A new leader rejects slaves until it has received their heartbeats. */
     private static final long URGENT_RETRY_MS = 100;
@@ -136,8 +140,15 @@ final class SyncStateSetKeeper implements AgentTask {
                 return reportedMs + URGENT_LOOK_MS;
             }
             nextMs = Math.min(nextMs, changeDueMs());
+            if (shared.report.slaves().stream().anyMatch(this::wantsToJoin)) {
+                nextMs = Math.min(nextMs, reportedMs + LAG_SAMPLE_MS);
+            }
         }
         return Math.max(nextMs, reportedMs + LOOK_MS);
+    }
+
+    private boolean wantsToJoin(SlaveProgress slave) {
+        return slave.connected() && !slave.learner() && !confirmed.members().contains(slave.brokerId());
     }
 
     private long changeDueMs() {
@@ -215,6 +226,9 @@ final class SyncStateSetKeeper implements AgentTask {
     private void join() {
         if (joining == null) {
             SortedSet<Long> ready = reached(shared.report.confirmOffset());
+            reached(shared.report.epochStartOffset()).stream()
+                    .filter(id -> evictions.watch(id).keepsUp(shared.nowMs))
+                    .forEach(ready::add);
             ready.removeIf(id -> confirmed.members().contains(id) || evictions.backsOff(id));
             if (!ready.isEmpty() && mayAdmit()) {
                 joining = new Joining(ready, -1);

@@ -2,10 +2,15 @@ package io.mqcontroller.agent.core;
 
 import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ControllerAnswer.Reason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which slaves leave the SyncStateSet, which join it, and which count meanwhile. */
 class SyncStateSetKeeperTest {
@@ -142,6 +147,32 @@ class SyncStateSetKeeperTest {
         agent.unfit = "";
         agent.after(100);
         assertEquals(ids(1), altered().newSet());
+    }
+
+    /** The master is alone, and writes 1 byte per millisecond. */
+    private boolean joinsAtADistanceOf(long lagMs) {
+        agent.maxOffset = 100_000;
+        agent.master(1);
+        for (int i = 0; i < 1_000 && !asks(); i++) {
+            agent.maxOffset += 20;
+            agent.confirmOffset = agent.maxOffset;
+            agent.slaves = List.of(slave(2, agent.maxOffset - lagMs));
+            agent.after(20);
+        }
+        return asks();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 40, 200, 900})
+    void slaveThatKeepsUpJoinsWhileSendsContinue(long lagMs) {
+        assertTrue(joinsAtADistanceOf(lagMs));
+        assertEquals(ids(1, 2), altered().newSet());
+    }
+
+    @Test
+    void slaveThatWouldDelayEachSendForSecondsStaysOut() {
+        assertFalse(joinsAtADistanceOf(2_000));
+        assertEquals(ids(1), agent.core.status().acking());
     }
 
     @Test

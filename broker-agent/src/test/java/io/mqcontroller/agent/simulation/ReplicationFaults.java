@@ -27,6 +27,9 @@ final class ReplicationFaults {
     /** A slave's reconnection, and a change of the set. */
     private static final long JOIN_MS = 600;
 
+    /** A straggler's first back-off, and some round trips. */
+    private static final long DISTANT_JOIN_MS = 8_000;
+
     /** The wait in which the controllers would find hung slaves dead, an election, and a join. */
     private static final long REPLACEMENT_MS = 9_000;
 
@@ -44,6 +47,7 @@ final class ReplicationFaults {
         BOTH_SLAVES_ARE_SLOW,
         MASTER_STUTTERS,
         JOIN_IS_REJECTED,
+        DISTANT_SLAVE_RETURNS,
         REPLICATION_LINKS_LOST,
         REPLICATION_LINKS_LOST_DURING_A_BACKOFF,
         REPLICATION_LINKS_AND_LEADER_LOST,
@@ -102,6 +106,7 @@ final class ReplicationFaults {
             case BOTH_SLAVES_ARE_SLOW -> slowDownBothSlaves();
             case MASTER_STUTTERS -> pauseMasterBriefly();
             case JOIN_IS_REJECTED -> reachMasterBeforeControllers();
+            case DISTANT_SLAVE_RETURNS -> rejoinFromADistance();
             case REPLICATION_LINKS_LOST -> isolateMaster(REPLACEMENT_MS);
             case REPLICATION_LINKS_LOST_DURING_A_BACKOFF ->
                 hangUntilEvicted(() -> after(chance.between(0, 2_000), () -> isolateMaster(REPLACEMENT_MS)));
@@ -185,6 +190,16 @@ final class ReplicationFaults {
         long latencyUs = chance.between(100_000, 350_000);
         slaves.forEach(slave -> simulation.network().slowDown(master, slave, latencyUs / 2));
         after(2_000, () -> slaves.forEach(slave -> simulation.network().slowDown(master, slave, latencyUs)));
+    }
+
+    /** Sends continue meanwhile, so the slave is never at the end of the master's log. */
+    private void rejoinFromADistance() {
+        simulation.network().slowDown(master, first, chance.between(100_000, 120_000));
+        hangUntilEvicted(() -> after(DISTANT_JOIN_MS, () -> {
+            if (!isMember(first)) {
+                throw new MissedDeadline("a slave that keeps up has not joined");
+            }
+        }));
     }
 
     /** Each pause is longer than a slave may lag, and too short for a failover. */

@@ -35,12 +35,12 @@ public final class CopyCheck {
         messageBeginsAtNext = LogTail.halfMessage(store).isEmpty();
     }
 
-    /** Leaves out what has come so far. The check goes on with the next batch that begins with a message. */
-    public void skip() {
-        long end = log.end();
-        if (next < end) {
-            next = end;
-            messageBeginsAtNext = false;
+    /** Leaves out what has come so far, but nothing from this offset on, at which a message begins. */
+    public void skipUntil(long offset) {
+        long until = Math.min(offset, log.end());
+        if (next < until) {
+            next = until;
+            messageBeginsAtNext = until == offset;
         }
     }
 
@@ -54,7 +54,8 @@ public final class CopyCheck {
                 if (messageBeginsAtNext) {
                     return OptionalLong.of(next);
                 }
-                skip();
+                // The check continues with the next batch that begins with a message.
+                next = end;
             } else if (next + header.size() > end) {
                 break;
             } else if (!isReadable() || (header.isMessage() && lacksLastPage(header.size()))) {

@@ -141,8 +141,8 @@ class AgentHaClient extends WakeableHaClient {
      */
     private boolean mayConfirm(CopyCheck check) {
         if (!inSyncStateSet.getAsBoolean()) {
-            check.skip();
-            return true;
+            // The master counts this slave before the slave learns of it, but admits it only beyond this offset.
+            check.skipUntil(handshake.logEnd());
         }
         OptionalLong torn = check.firstTorn();
         if (torn.isPresent()) {

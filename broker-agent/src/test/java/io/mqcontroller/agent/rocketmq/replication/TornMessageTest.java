@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.Set;
+import org.apache.rocketmq.store.ha.HAConnection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,24 @@ class TornMessageTest extends StoreScenario {
         assertTrue(master.store().appendToCommitLog(torn, new byte[100], 0, 100));
 
         awaitRefusalAt(torn);
+    }
+
+    @Test
+    void aSlaveThatHasCaughtUpChecksBeforeItLearnsOfItsMembership() throws Exception {
+        slave.beInSyncStateSet(false);
+        slave.follow(master, 1);
+        slave.awaitAllOf(master);
+        within("the master sends")
+                .until(() -> master.replication().getConnectionList().get(0).getSlaveAckOffset() > 0);
+        HAConnection connection = master.replication().getConnectionList().get(0);
+
+        long torn = master.ranges().end();
+        assertTrue(master.store().appendToCommitLog(torn, new byte[100], 0, 100));
+
+        within("the slave has responded")
+                .until(() -> connection.getSlaveAckOffset() > torn
+                        || !master.replication().getConnectionList().contains(connection));
+        assertEquals(torn, connection.getSlaveAckOffset());
     }
 
     private void awaitRefusalAt(long torn) {

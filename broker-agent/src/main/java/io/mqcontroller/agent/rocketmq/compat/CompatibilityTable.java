@@ -289,7 +289,9 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),
-                    overrides(ROCKETMQ + "store/queue/ConsumeQueueStore", "destroy load recoverOffsetTable"),
+                    overrides(
+                            ROCKETMQ + "store/queue/ConsumeQueueStore",
+                            "destroy load recoverOffsetTable truncateDirty correctMinOffset"),
                     overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(ROCKETMQ + "broker/client/net/Broker2Client", "checkProducerTransactionState"),

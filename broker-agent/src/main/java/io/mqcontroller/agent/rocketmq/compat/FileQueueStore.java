@@ -5,19 +5,29 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.ConsumeQueueStore;
+import org.apache.rocketmq.store.queue.CqUnit;
 
-/** Keeps consume queues in files as RocketMQ does, but removes the files that RocketMQ leaves behind. */
+/**
+ * Keeps consume queues in files as RocketMQ does, but removes the files that RocketMQ leaves behind. In a running store, a truncation
+ * reads only the queues that reach past the cut, and a promotion none. RocketMQ reads all of them.
+ */
 public final class FileQueueStore extends ConsumeQueueStore {
     /** An entry begins with the position of its message, which may be 0, and continues with the size. */
     private static final int SIZE_IN_ENTRY = Long.BYTES;
 
     private final DefaultMessageStore store;
+
+    /** The queues whose minimum offset a truncation may have invalidated. */
+    private final Set<ConsumeQueueInterface> truncated = ConcurrentHashMap.newKeySet();
 
     private FileQueueStore(DefaultMessageStore store) {
         super(store);
@@ -51,6 +61,59 @@ public final class FileQueueStore extends ConsumeQueueStore {
             deleteEmptyLastFiles();
         }
         return loaded;
+    }
+
+    /** Whether the queue may have an entry for a message at or after this position. Reads no file. */
+    static boolean reachesPast(ConsumeQueueInterface queue, long position) {
+        // A simple queue reports the end of its last message, a batch queue its start.
+        return queue.getMaxPhysicOffset() >= position + (queue instanceof ConsumeQueue ? 1 : 0);
+    }
+
+    @Override
+    public void truncateDirty(long position) {
+        if (store.isShutdown()) {
+            super.truncateDirty(position);
+            return;
+        }
+        for (ConsumeQueueInterface queue : new QueueStorage(store).reachingPast(position)) {
+            if (!(queue instanceof ConsumeQueue simple && truncateFromEnd(simple, position))) {
+                queue.truncateDirtyLogicFiles(position);
+            }
+            truncated.add(queue);
+        }
+    }
+
+    /** Returns false, and changes nothing, if no unexpired entry would remain. */
+    private static boolean truncateFromEnd(ConsumeQueue queue, long position) {
+        for (long end = queue.getMaxOffsetInQueue(); end > queue.getMinOffsetInQueue(); end--) {
+            CqUnit last = queue.get(end - 1);
+            if (last != null && last.getSize() > 0 && last.getPos() < position) {
+                keep(queue, end);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Removes the entries from this offset on. The entry before it must be readable. */
+    static void keep(ConsumeQueue queue, long end) {
+        CqUnit last = queue.get(end - 1);
+        MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
+        long bytes = end * ConsumeQueue.CQ_STORE_UNIT_SIZE;
+        files.truncateDirtyFiles(bytes);
+        if (files.getLastMappedFile().getWrotePosition() == 0) {
+            files.deleteLastMappedFile();
+        }
+        files.setFlushedWhere(Math.min(files.getFlushedWhere(), bytes));
+        queue.setMaxPhysicOffset(last.getPos() + last.getSize());
+    }
+
+    /** Only {@link #recoverOffsetTable} calls this. RocketMQ's cleaner corrects the queues itself when messages expire. */
+    @Override
+    public void correctMinOffset(ConsumeQueueInterface queue, long logBegin) {
+        if (truncated.remove(queue) || store.isShutdown()) {
+            super.correctMinOffset(queue, logBegin);
+        }
     }
 
     /** The last step of a recovery, which may have left an empty file itself. */

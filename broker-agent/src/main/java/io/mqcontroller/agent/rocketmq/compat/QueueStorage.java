@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
@@ -35,10 +36,39 @@ public record QueueStorage(DefaultMessageStore store) {
 
     /** The files of each queue; none for queues in RocksDB. */
     public List<MappedFileQueue> files() {
+        return filesOf(all());
+    }
+
+    /** The files of the queues that a truncation of the commit log at this position changes. */
+    public List<MappedFileQueue> filesReachingPast(long position) {
+        return isRocksDb() ? List.of() : filesOf(reachingPast(position));
+    }
+
+    List<ConsumeQueueInterface> reachingPast(long position) {
+        return all().stream()
+                .filter(queue -> FileQueueStore.reachesPast(queue, position))
+                .toList();
+    }
+
+    private List<ConsumeQueueInterface> all() {
         return store.getConsumeQueueTable().values().stream()
                 .flatMap(topic -> topic.values().stream())
+                .toList();
+    }
+
+    private static List<MappedFileQueue> filesOf(List<ConsumeQueueInterface> queues) {
+        return queues.stream()
                 .flatMap(queue -> StoreInternals.filesOf(queue).stream())
                 .toList();
+    }
+
+    /** Removes the entries of a simple queue from this offset on, and returns its files. The entry before it must be readable. */
+    public MappedFileQueue keep(ConsumeQueue queue, long end) throws IOException {
+        MappedFileQueue files = StoreInternals.filesOf(queue).orElseThrow();
+        DroppedFiles dropped = DroppedFiles.watch(List.of(files));
+        FileQueueStore.keep(queue, end);
+        dropped.delete();
+        return files;
     }
 
     /** Enters all queues into the store's table. A store in RocksDB enters a queue only when it is used. */

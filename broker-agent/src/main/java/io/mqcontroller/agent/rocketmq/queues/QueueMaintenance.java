@@ -64,10 +64,7 @@ final class QueueMaintenance {
         Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
         dispatcher.whilePaused(() -> damaged.putAll(new QueueRecovery(store, queues).findDamaged(checkpoints.file())));
         if (!damaged.isEmpty()) {
-            LOG.warn(
-                    "agent: {} is missing or corrupt; restoring {} queues from the commit log",
-                    damaged.keySet().iterator().next(),
-                    damaged.size());
+
             try {
                 rebuild(draft -> RebuildPlan.writeFromLog(store, draft, damaged), List.of(), () -> false);
             } catch (Exception e) {
@@ -174,6 +171,7 @@ final class QueueMaintenance {
             truncation.run();
         } finally {
             dispatcher.onTruncation(end);
+            queues.onTruncation(end);
             queues.deletions().limitTo(store.getMaxPhyOffset());
         }
         if (shortensQueues) {

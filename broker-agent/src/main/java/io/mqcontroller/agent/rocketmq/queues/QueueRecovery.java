@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,12 +18,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    /** Returns the queues that need a rebuild, after it has repaired those that lack only their end. */
     Map<QueueId, RebuildPlan.Replay> findDamaged(Path checkpointFile) throws IOException {
         Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(checkpointFile);
         long logEnd = store.getMaxPhyOffset();
         if (checkpoint.isPresent() && logEnd > 0) {
             if (!checkpoint.get().isOutdated(logEnd, store.getStoreCheckpoint().getPhysicMsgTimestamp())) {
-                return findDamaged(checkpoint.get());
+                return findDamagedAfterTailRepair(checkpoint.get());
             }
             queues.deletions().setCompleteFrom(logEnd);
         }
@@ -29,6 +34,19 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         queues.all().stream().filter(this::hasDeletedMessages).forEach(id -> queues.deletions()
                 .revoke(id.subject()));
         return Map.of();
+    }
+
+    private Map<QueueId, RebuildPlan.Replay> findDamagedAfterTailRepair(QueueCheckpoint checkpoint) throws IOException {
+        Map<QueueId, RebuildPlan.Replay> damaged = findDamaged(checkpoint);
+        if (damaged.isEmpty()) {
+            return damaged;
+        }
+        LOG.warn(
+                "agent: {} is missing or corrupt; restoring {} queues from the commit log",
+                damaged.keySet().iterator().next(),
+                damaged.size());
+        new QueueTailRepair(store, queues).run(damaged.keySet(), checkpoint);
+        return findDamaged(checkpoint);
     }
 
     private Map<QueueId, RebuildPlan.Replay> findDamaged(QueueCheckpoint checkpoint) throws IOException {

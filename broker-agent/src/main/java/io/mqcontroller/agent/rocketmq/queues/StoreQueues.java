@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.store.Deletions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class StoreQueues {
     private final DefaultMessageStore store;
     private final QueueStorage storage;
     private final Deletions deletions;
+    private final QueueEnds ends = new QueueEnds();
 
     StoreQueues(DefaultMessageStore store, Deletions deletions) {
         this.deletions = deletions;
@@ -101,6 +103,7 @@ final class StoreQueues {
     }
 
     QueueState state(QueueId id) {
+        long version = ends.version();
         ConsumeQueueInterface queue = listed(id);
         long end = end(queue);
         if (end == 0) {
@@ -115,6 +118,10 @@ final class StoreQueues {
             return QueueState.expired(isBatch(queue), end);
         }
         QueueEntry first = entry(queue, firstUnexpired(queue, 0, end - 1)).orElse(last.get());
+        // A recovery ends with a truncation of its own.
+        if (queue instanceof ConsumeQueue && !store.isShutdown()) {
+            ends.put(queue, first, last.get(), version);
+        }
         return new QueueState(
                 isBatch(queue),
                 first.offset(),
@@ -186,8 +193,14 @@ final class StoreQueues {
         if (offset >= end(queue) || offset < queue.getMinOffsetInQueue()) {
             return Optional.empty();
         }
+        return ends.get(queue, offset)
+                .or(() -> read(queue, offset))
+                .filter(entry -> entry.position() >= store.getMinPhyOffset());
+    }
+
+    private Optional<QueueEntry> read(ConsumeQueueInterface queue, long offset) {
         CqUnit unit = queue.get(offset);
-        if (unit == null || unit.getPos() < store.getMinPhyOffset() || !isMessageSize(unit.getSize())) {
+        if (unit == null || !isMessageSize(unit.getSize())) {
             return Optional.empty();
         }
         // Only batch queues fill in the offset in every release.
@@ -253,6 +266,23 @@ final class StoreQueues {
 
     void delete(QueueId id) throws IOException {
         storage.delete(id.topic(), id.number());
+    }
+
+    /** To be called when the commit log is truncated at this position, and before it grows again. */
+    void onTruncation(long position) {
+        ends.onTruncation(position);
+    }
+
+    /** Whether {@link #keep} can shorten the queue. */
+    boolean isSimpleInFiles(QueueId id) {
+        return listed(id) instanceof ConsumeQueue;
+    }
+
+    /** Removes the entries from this offset on. The entry before it must be intact. */
+    void keep(QueueId id, long end) throws IOException {
+        ConsumeQueue queue = (ConsumeQueue) listed(id);
+        LogEraser.eraseBehindQueue(storage.keep(queue, end));
+        ends.forget(queue);
     }
 
     /** Deletes the queues that have lost all their messages to a truncation at this position, and that RocketMQ leaves unusable. */

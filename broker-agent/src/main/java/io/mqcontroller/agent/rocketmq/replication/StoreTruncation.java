@@ -67,7 +67,11 @@ public final class StoreTruncation {
 
     /** Erases what was cut off queues. Nothing may get into them meanwhile. */
     static void eraseBehindQueues(DefaultMessageStore store) throws IOException {
-        for (MappedFileQueue files : new QueueStorage(store).files()) {
+        eraseBehind(new QueueStorage(store).files());
+    }
+
+    private static void eraseBehind(List<MappedFileQueue> queues) throws IOException {
+        for (MappedFileQueue files : queues) {
             LogEraser.eraseBehindQueue(files);
         }
     }
@@ -80,13 +84,14 @@ public final class StoreTruncation {
             // After the cut RocketMQ reads messages from the confirm offset on. If that lies within one, as batches end
             // anywhere, it fails before it has started the new thread.
             store.setConfirmOffset(end);
-            List<MappedFileQueue> files = new ArrayList<>(new QueueStorage(store).files());
+            List<MappedFileQueue> queues = new QueueStorage(store).filesReachingPast(end);
+            List<MappedFileQueue> files = new ArrayList<>(queues);
             files.add(store.getCommitLog().getMappedFileQueue());
             DroppedFiles dropped = DroppedFiles.watch(files);
             store.truncateDirtyFiles(end);
             dropped.delete();
             DispatcherLoop.takeOver(store);
-            eraseBehindQueues(store);
+            eraseBehind(queues);
         } finally {
             store.setConfirmOffset(Math.min(confirmed, end));
             StoreInternals.dispatchFrom(store, Math.min(reached, end));

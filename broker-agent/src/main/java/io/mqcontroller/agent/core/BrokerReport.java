@@ -14,6 +14,7 @@ import java.util.Objects;
  * @param unfit why it should not be master while another replica can be: a store that refuses writes, tables that are
  *     behind; empty: no reason
  * @param slaves of a master
+ * @param switchProgress a number that rises while a role switch works through a backlog
  */
 public record BrokerReport(
         int lastEpoch,
@@ -23,10 +24,24 @@ public record BrokerReport(
         AckRule wantedAckRule,
         int minInSyncReplicas,
         String unfit,
-        List<SlaveProgress> slaves) {
+        List<SlaveProgress> slaves,
+        long switchProgress) {
     public BrokerReport {
         Objects.requireNonNull(wantedAckRule, "wantedAckRule");
         Objects.requireNonNull(unfit, "unfit");
         slaves = List.copyOf(slaves);
+    }
+
+    /** The report of a broker whose role switches have no backlog. */
+    public BrokerReport(
+            int lastEpoch,
+            long maxOffset,
+            long confirmOffset,
+            long epochStartOffset,
+            AckRule wantedAckRule,
+            int minInSyncReplicas,
+            String unfit,
+            List<SlaveProgress> slaves) {
+        this(lastEpoch, maxOffset, confirmOffset, epochStartOffset, wantedAckRule, minInSyncReplicas, unfit, slaves, 0);
     }
 }

@@ -11,13 +11,15 @@ final class RoleSwitch implements AgentTask {
     private static final long MIN_RETRY_MS = 200;
     private static final long MAX_RETRY_MS = 5_000;
 
-    /** Far above a healthy switch, which may wait seconds for writes to end and for consume queues to be built. */
+    /** Without progress. Far above a healthy switch, which may wait seconds for writes to end. */
     private static final long HUNG_AFTER_MS = 30_000;
 
     private final SharedState shared;
     private final SwitchFailures history = new SwitchFailures();
     private Attempt attempt;
     private boolean hung;
+    private long progress;
+    private long progressedMs;
     private long attempts;
     private int failures;
     private int failedEpoch = SharedState.NO_EPOCH;
@@ -25,7 +27,7 @@ final class RoleSwitch implements AgentTask {
     private int epochOfLastLife = SharedState.NO_EPOCH;
     private String followed = "";
 
-    private record Attempt(long number, int masterEpoch, boolean toMaster, String haAddress, long beganMs) {}
+    private record Attempt(long number, int masterEpoch, boolean toMaster, String haAddress) {}
 
     RoleSwitch(SharedState shared) {
         this.shared = shared;
@@ -94,7 +96,7 @@ final class RoleSwitch implements AgentTask {
     @Override
     public long dueMs() {
         if (attempt != null) {
-            return hung ? Long.MAX_VALUE : attempt.beganMs + HUNG_AFTER_MS;
+            return hung ? Long.MAX_VALUE : progressedMs + HUNG_AFTER_MS;
         }
         if (!wantsSwitch()) {
             return Long.MAX_VALUE;
@@ -124,6 +126,10 @@ final class RoleSwitch implements AgentTask {
 
     /** A hung switch blocks all later ones, so a master's role that comes meanwhile is given back as well. */
     private void watchAttempt() {
+        if (shared.report.switchProgress() > progress) {
+            progress = shared.report.switchProgress();
+            progressedMs = shared.nowMs;
+        }
         if (shared.nowMs >= dueMs()) {
             hung = true;
             history.onHung(attempt.toMaster, "it has not finished within " + HUNG_AFTER_MS / 1_000 + " s");
@@ -142,7 +148,9 @@ final class RoleSwitch implements AgentTask {
     private void begin(GroupView view) {
         boolean toMaster = view.master() == shared.brokerId;
         String haAddress = haAddressOf(view);
-        attempt = new Attempt(++attempts, view.masterEpoch(), toMaster, haAddress, shared.nowMs);
+        attempt = new Attempt(++attempts, view.masterEpoch(), toMaster, haAddress);
+        progress = shared.report.switchProgress();
+        progressedMs = shared.nowMs;
         if (toMaster) {
             if (shared.state != AgentState.FENCED) {
                 leaveRole("becomes master under epoch " + view.masterEpoch());

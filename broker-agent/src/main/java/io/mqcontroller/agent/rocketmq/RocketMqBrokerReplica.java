@@ -222,6 +222,12 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         forwarding.onRoleChange();
     }
 
+    /** A promotion waits for the dispatcher, and for a rebuild of queues. */
+    @Override
+    public long switchProgress() {
+        return queues.rebuildSteps() - (store.getMaxPhyOffset() - store.getReputFromOffset());
+    }
+
     @Override
     public void leaveGroup() throws InterruptedException {
         roles.leaveGroup();

@@ -279,7 +279,8 @@ public final class BrokerAgent {
                 replica.wantedAckRule(),
                 replica.durability().map(Durability::minInSyncReplicas).orElse(1),
                 probe.unfit(),
-                slaves);
+                slaves,
+                replica.switchProgress());
     }
 
     static ScheduledExecutorService singleThread(String name) {

@@ -122,6 +122,14 @@ public interface BrokerReplica {
      */
     CompletionStage<byte[]> askPeer(String address, byte[] question, long timeoutMs);
 
+    /**
+     * A number that rises while a role switch works through a backlog. A switch counts as hung when it has not risen for 30 s. From any
+     * thread, and without touching the disk.
+     */
+    default long switchProgress() {
+        return 0;
+    }
+
     /** Which part of the log the replica holds; empty if unknown. Called for each heartbeat, from any thread. */
     default Optional<LogExtent> logExtent() {
         return Optional.empty();

@@ -27,6 +27,7 @@ final class AgentHarness {
     long confirmOffset = 100;
     AckRule wanted = AckRule.ALL_IN_SYNC;
     int minimum = 1;
+    long switchProgress;
     String unfit = "";
     List<SlaveProgress> slaves = List.of();
     long connection;
@@ -71,7 +72,7 @@ final class AgentHarness {
     }
 
     BrokerReport report() {
-        return new BrokerReport(lastEpoch, maxOffset, confirmOffset, 0, wanted, minimum, unfit, slaves);
+        return new BrokerReport(lastEpoch, maxOffset, confirmOffset, 0, wanted, minimum, unfit, slaves, switchProgress);
     }
 
     AgentHarness tick() {

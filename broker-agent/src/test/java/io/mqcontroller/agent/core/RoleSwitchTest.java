@@ -2,6 +2,9 @@ package io.mqcontroller.agent.core;
 
 import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -140,6 +143,17 @@ class RoleSwitchTest {
         agent.push(view(2, 6, 10, 2)).done().is(AgentState.SLAVE);
         assertEquals("its switch to master failed: disk", agent.heartbeat().unfit());
         assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.unfit().isEmpty()) / 1_000);
+    }
+
+    @Test
+    void aPromotionIsNotGivenBackWhileItMakesProgress() {
+        agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
+        for (int second = 0; second < 100; second++) {
+            agent.pass(1_000);
+            assertFalse(agent.heartbeat().resigns());
+            agent.switchProgress++;
+        }
+        assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.resigns()) / 1_000);
     }
 
     @Test

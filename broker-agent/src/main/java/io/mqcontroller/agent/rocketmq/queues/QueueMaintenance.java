@@ -44,6 +44,10 @@ final class QueueMaintenance {
         checkpoints = new QueueCheckpointWriter(store, queues, dispatcher);
     }
 
+    long rebuildSteps() {
+        return rebuild.steps();
+    }
+
     QueueCheckpointWriter checkpoints() {
         return checkpoints;
     }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
@@ -27,6 +28,7 @@ final class QueueRebuild {
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
     private final Path plan;
+    private final AtomicLong steps = new AtomicLong();
     private volatile boolean closing;
 
     QueueRebuild(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher) {
@@ -59,6 +61,11 @@ final class QueueRebuild {
                     store, draft, ids.stream().collect(Collectors.toMap(id -> id, id -> new RebuildPlan.Replay(0, 0))));
             Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
         }
+    }
+
+    /** For any thread. */
+    long steps() {
+        return steps.get();
     }
 
     /** Interrupts a rebuild. For any thread. */
@@ -113,7 +120,7 @@ final class QueueRebuild {
         queues.delete(id);
         boolean empty = true;
         while (in.readBoolean()) {
-            requireRunning();
+            step();
             QueueEntry entry = QueueEntry.read(in);
             long storedAtWallMs = in.readLong();
             if (empty) {
@@ -138,7 +145,7 @@ final class QueueRebuild {
     }
 
     private void append(DispatchRequest message, Map<QueueId, Long> newerFrom, Set<QueueId> empty) throws IOException {
-        requireRunning();
+        step();
         for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
             if (message.getCommitLogOffset() >= newerFrom.getOrDefault(entry.getKey(), Long.MAX_VALUE)) {
                 if (empty.remove(entry.getKey()) || entry.getValue().offset() == 0) {
@@ -151,7 +158,8 @@ final class QueueRebuild {
         }
     }
 
-    private void requireRunning() throws IOException {
+    private void step() throws IOException {
+        steps.incrementAndGet();
         if (closing) {
             throw new IOException("the store is closing; the rebuild continues after the next start");
         }

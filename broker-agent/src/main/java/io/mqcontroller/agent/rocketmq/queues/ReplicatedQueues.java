@@ -126,6 +126,11 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         maintenance.finishRebuild(() -> false);
     }
 
+    /** How many entries and messages all rebuilds have processed. Does not block. */
+    public long rebuildSteps() {
+        return maintenance.rebuildSteps();
+    }
+
     /** To be called when the whole log is dispatched, and before the first write. */
     public void lead() throws IOException {
         // RocksDB gives the next message the offset behind the last entry that it has written.

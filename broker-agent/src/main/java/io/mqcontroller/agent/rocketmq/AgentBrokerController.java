@@ -41,6 +41,8 @@ final class AgentBrokerController extends BrokerController {
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
 
+    private volatile boolean deliversDelayLevels;
+
     AgentBrokerController(
             BrokerSettings settings,
             ControllerAccess login,
@@ -121,6 +123,24 @@ final class AgentBrokerController extends BrokerController {
     /** Only the role switch starts and stops a master's services. RocketMQ also does so on a slave that acts as master. */
     @Override
     public void changeSpecialServiceStatus(boolean start) {}
+
+    /** Leaves out the timer, which RocketMQ would start before it has scheduled its backlog. */
+    @Override
+    public synchronized void changeScheduleServiceStatus(boolean start) {
+        if (deliversDelayLevels != start) {
+            if (start) {
+                getScheduleMessageService().start();
+            } else {
+                getScheduleMessageService().stop();
+            }
+            deliversDelayLevels = start;
+        }
+    }
+
+    @Override
+    public boolean isScheduleServiceStart() {
+        return deliversDelayLevels;
+    }
 
     /** Sends the writes of a master's services to its own store, also while its role changes. RocketMQ would reject or divert them. */
     @Override

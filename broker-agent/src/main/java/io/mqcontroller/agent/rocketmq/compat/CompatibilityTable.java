@@ -257,6 +257,7 @@ public final class CompatibilityTable {
                             ROCKETMQ + BROKER,
                             "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
                             "setRequestPipeline getPutMessageFutureExecutor changeSpecialServiceStatus",
+                            "changeScheduleServiceStatus isScheduleServiceStart",
                             "peekMasterBroker getBroker2Client",
                             "registerProcessor getBrokerAddr doRegisterBrokerAll start startServiceWithoutCondition",
                             "shutdown shutdownBasicService"),

@@ -55,7 +55,7 @@ public final class ServicePositions {
         }
     }
 
-    /** To be called when the whole log is dispatched, and before the store gets the master's role. Starts the timer's delivery. */
+    /** To be called when the whole log is dispatched, and before the store gets the master's role. Starts the timer. */
     public void lead() {
         limitOffsets();
         for (PopReviveService revival : broker.getAckMessageProcessor().getPopReviveServices()) {
@@ -69,7 +69,7 @@ public final class ServicePositions {
         scheduler.ifPresentOrElse(TimerScheduler::follow, () -> timer.ifPresent(TimerScheduler::stopDelivery));
     }
 
-    /** Why a promotion would take long. */
+    /** Why timed messages would be late after a promotion. */
     public Optional<String> problem() {
         return scheduler.flatMap(TimerScheduler::problem);
     }

@@ -25,7 +25,7 @@ public final class TimerScheduler {
     private static final long IDLE_MS = 100;
     private static final int BATCH = 256;
 
-    /** A promotion schedules the backlog before it accepts writes. */
+    /** A new master delivers no timed message until it has scheduled its backlog. */
     private static final long MAX_BACKLOG = 100_000;
 
     private final TimerMessageStore timer;
@@ -45,6 +45,12 @@ public final class TimerScheduler {
     private final Lock reading = new ReentrantLock(true);
 
     private final Lock writing = new ReentrantLock(true);
+
+    /** Guards the changes between following, {@link #promoted} and {@link #leading}. */
+    private final Object role = new Object();
+
+    /** Whether this broker is master, but has not reached the position of the last master yet. */
+    private boolean promoted;
 
     private volatile boolean leading;
 
@@ -77,21 +83,36 @@ public final class TimerScheduler {
         return scheduler;
     }
 
-    /** To be called when the whole log is dispatched, and before the store gets the master's role. */
+    /**
+     * To be called when the whole log is dispatched, and before the first write. Does not wait for the backlog: the delivery begins when
+     * that is scheduled.
+     */
     public void lead() {
-        exclusively(() -> {
+        synchronized (role) {
             if (!leading) {
-                moveToMaster(Long.MAX_VALUE);
-                checkpoint.setMasterTimerQueueOffset(timer.getQueueOffset());
-                long readMs = checkpoint.getLastReadTimeMs();
-                missedRolls.clear();
-                missedRolls.addAll(files.rollsBetween(readMs - slots.slackMs(), readMs));
-                startDelivery(timer);
-                pipelined = true;
-                leading = true;
+                checkpoint.setMasterTimerQueueOffset(target());
+                promoted = true;
             }
-        });
+        }
+        reader.wakeup();
+    }
+
+    /** Returns whether the delivery has begun. */
+    private boolean leadIfCaughtUp() {
+        synchronized (role) {
+            if (!promoted || timer.getQueueOffset() != target()) {
+                return false;
+            }
+            long readMs = checkpoint.getLastReadTimeMs();
+            missedRolls.clear();
+            missedRolls.addAll(files.rollsBetween(readMs - slots.slackMs(), readMs));
+            startDelivery(timer);
+            promoted = false;
+            pipelined = true;
+            leading = true;
+        }
         writer.wakeup();
+        return true;
     }
 
     static void startDelivery(TimerMessageStore timer) {
@@ -104,10 +125,13 @@ public final class TimerScheduler {
 
     /** Records no more progress from now on. Does not block. */
     public void follow() {
-        if (leading) {
-            stopDelivery(timer);
-            lastOwnCheckpoint = checkpoint.getMasterTimerQueueOffset();
-            leading = false;
+        synchronized (role) {
+            promoted = false;
+            if (leading) {
+                stopDelivery(timer);
+                lastOwnCheckpoint = checkpoint.getMasterTimerQueueOffset();
+                leading = false;
+            }
         }
     }
 
@@ -136,7 +160,7 @@ public final class TimerScheduler {
     }
 
     /** Returns whether it has scheduled anything. */
-    private boolean moveToMaster(long maxMessages) {
+    private boolean moveToMaster() {
         leavePipeline();
         long last = timer.getQueueOffset() - 1;
         if (queue.begin() < knownBegin || (last >= queue.begin() && queue.logOffsetAt(last) != knownLogOffset)) {
@@ -149,7 +173,7 @@ public final class TimerScheduler {
         ServiceInternals.advanceWriteTime(timer, System.currentTimeMillis());
         long from = Math.max(timer.getQueueOffset(), queue.begin());
         moveTo(from);
-        for (long position = from; position < target && position - from < maxMessages; position++) {
+        for (long position = from; position < target && position - from < BATCH; position++) {
             queue.read(position)
                     .filter(message -> slots.slotOf(message) > files.horizonMs())
                     .ifPresent(writer::schedule);
@@ -219,7 +243,7 @@ public final class TimerScheduler {
             reading.lock();
             try {
                 if (!leading) {
-                    return moveToMaster(BATCH);
+                    return moveToMaster() || leadIfCaughtUp();
                 }
                 // RocketMQ returns to its checkpoint when it notices the new role, so it must not have moved before.
                 return queue.store().getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE && timer.enqueue(0);

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 
 import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
@@ -95,6 +96,23 @@ class TimerSchedulerTest extends StoreScenario {
         scheduler.lead();
         timer.start();
 
+        assertPromotionDeliversPending();
+    }
+
+    @Test
+    void aPromotionReadsNoBacklogAndDeliversOnlyAfterIt() throws IOException {
+        stopTimer();
+        pending.addAll(send("a", 600, 10));
+        loadTimer();
+        scheduler = TimerScheduler.addTo(timer);
+        setMasterCheckpoint(600);
+
+        scheduler.lead();
+
+        assertEquals(0, timer.getQueueOffset());
+        assertFalse(timer.isShouldRunningDequeue());
+        pending.addAll(send("b", 5, 10));
+        timer.start();
         assertPromotionDeliversPending();
     }
 

@@ -25,13 +25,23 @@ public final class PortForwarder implements AutoCloseable {
     public static final long WAIT_MS = 2_500;
 
     private static final long DRAIN_TURN_MS = 50;
-    private static final int BUFFER_BYTES = 64 * 1024;
+    static final int BUFFER_BYTES = 64 * 1024;
+
+    /** A quarter of the companion's heap. */
+    private static final int MAX_OWED_BYTES = 16 << 20;
+
+    /** The size of a read beyond that bound. Stopping all reads would let a few stuck consumers block every client. */
+    static final int SMALL_READ_BYTES = 1024;
+
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final Selector selector;
+    private final int maxOwedBytes;
     private final List<ServerSocketChannel> ports = new ArrayList<>();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private InetSocketAddress target;
+    private long owedBytes;
 
     private record Waiting(SocketChannel client, long sinceNanos) {}
 
@@ -44,7 +54,7 @@ public final class PortForwarder implements AutoCloseable {
 
         SelectionKey key;
         /** What this end does not take now; until it does nothing is read from the other. */
-        ByteBuffer owed = ByteBuffer.allocate(0);
+        ByteBuffer owed = NOTHING;
 
         long usedNanos = System.nanoTime();
 
@@ -53,7 +63,8 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
-    private PortForwarder(Selector selector) {
+    private PortForwarder(Selector selector, int maxOwedBytes) {
+        this.maxOwedBytes = maxOwedBytes;
         this.selector = selector;
     }
 
@@ -68,7 +79,11 @@ public final class PortForwarder implements AutoCloseable {
 
     /** @throws IOException when the port can't be had: another process listens there */
     public static PortForwarder open(InetSocketAddress address) throws IOException {
-        PortForwarder forwarder = new PortForwarder(Selector.open());
+        return open(address, MAX_OWED_BYTES);
+    }
+
+    static PortForwarder open(InetSocketAddress address, int maxOwedBytes) throws IOException {
+        PortForwarder forwarder = new PortForwarder(Selector.open(), maxOwedBytes);
         try {
             forwarder.listenAt(address);
             return forwarder;
@@ -218,6 +233,7 @@ public final class PortForwarder implements AutoCloseable {
         if (end.key.isWritable()) {
             end.channel.write(end.owed);
             if (!end.owed.hasRemaining()) {
+                release(end);
                 end.key.interestOpsAnd(~SelectionKey.OP_WRITE);
                 end.other.key.interestOpsOr(SelectionKey.OP_READ);
             }
@@ -231,6 +247,8 @@ public final class PortForwarder implements AutoCloseable {
         buffer.clear();
         if (from.preamble != null) {
             buffer.put(from.preamble);
+        } else if (owedBytes >= maxOwedBytes) {
+            buffer.limit(SMALL_READ_BYTES);
         }
         // A PROXY header that fills the buffer would never end.
         if (!buffer.hasRemaining() || from.channel.read(buffer) < 0) {
@@ -242,7 +260,7 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
-    private static void passOnFirst(End client, ByteBuffer received) throws IOException {
+    private void passOnFirst(End client, ByteBuffer received) throws IOException {
         Optional<ProxyHeader> header =
                 ProxyHeader.forClient((InetSocketAddress) client.channel.getRemoteAddress(), received);
         if (header.isEmpty() || !received.hasRemaining()) {
@@ -261,21 +279,33 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
-    private static void write(End to, ByteBuffer bytes) throws IOException {
+    private void write(End to, ByteBuffer bytes) throws IOException {
         to.channel.write(bytes);
         if (bytes.hasRemaining()) {
             to.owed = copyOf(bytes);
+            owedBytes += to.owed.capacity();
             to.other.key.interestOpsAnd(~SelectionKey.OP_READ);
             to.key.interestOpsOr(SelectionKey.OP_WRITE);
         }
+    }
+
+    private void release(End end) {
+        owedBytes -= end.owed.capacity();
+        end.owed = NOTHING;
+    }
+
+    /** The heap that is taken by bytes which their receiver does not read yet. */
+    long owedBytes() {
+        return owedBytes;
     }
 
     private static ByteBuffer copyOf(ByteBuffer bytes) {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
     }
 
-    private static void close(End end) {
+    private void close(End end) {
         for (End each : new End[] {end, end.other}) {
+            release(each);
             try {
                 each.channel.close();
             } catch (IOException e) {

@@ -43,6 +43,9 @@ final class Relay {
     static final int MAX_SENDS = 10_000;
     private static final int MAX_OTHERS = 65_535;
 
+    /** A larger send takes several slots, which bounds the bodies of all sends to 80 MiB. */
+    static final int BYTES_PER_SLOT = 8 << 10;
+
     /** Longer than a master holds a poll of a default client or proxy. */
     private static final long POLL_TIMEOUT_MS = 60_000;
 
@@ -87,13 +90,15 @@ final class Relay {
     CompletableFuture<Optional<RemotingCommand>> forward(
             RequestKind kind, ChannelHandlerContext client, RemotingCommand request) {
         Semaphore slots = kind.storesMessage() ? sendSlots : otherSlots;
-        if (closed || !slots.tryAcquire()) {
+        int needed =
+                kind.storesMessage() && request.getBody() != null ? 1 + request.getBody().length / BYTES_PER_SLOT : 1;
+        if (closed || !slots.tryAcquire(needed)) {
             return CompletableFuture.completedFuture(
                     kind.isPoll() ? Optional.of(WriteAnswers.refused(request)) : Optional.empty());
         }
         Entry entry = new Entry(
                 arrivals.incrementAndGet(), nowMs.getAsLong(), kind, client, request, new CompletableFuture<>());
-        entry.result().thenRun(slots::release);
+        entry.result().thenRun(() -> slots.release(needed));
         thread.execute(() -> enqueue(entry));
         return entry.result();
     }

@@ -120,6 +120,17 @@ class RelayTest extends RoutingFixture {
     }
 
     @Test
+    void heldSendsAreBoundedByTheirSize() throws Exception {
+        RemotingCommand large = send();
+        large.setBody(new byte[Relay.MAX_SENDS / 10 * Relay.BYTES_PER_SLOT - 1]);
+        for (int i = 0; i < 10; i++) {
+            arrive(large);
+        }
+        assertTrue(responses.isEmpty());
+        assertEquals(REFUSED, codeFor(send()));
+    }
+
+    @Test
     void aMasterThatNeverBeginsIsNotAwaitedLongerThanAClientWaits() throws Exception {
         follow(true);
         arrive(send());

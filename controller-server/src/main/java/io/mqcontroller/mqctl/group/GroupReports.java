@@ -207,6 +207,7 @@ public final class GroupReports {
                         "the commit log of replica " + replica.getBrokerId() + " is corrupt: "
                                 + replica.getLogComparison().getDamage(),
                         Tone.BAD));
+        group.getReplicasList().forEach(replica -> LogCheck.coverage(replica).ifPresent(report::line));
         group.getReplicasList().stream()
                 .filter(replica -> !replica.getCutOff().isEmpty())
                 .forEach(replica -> report.line("replica " + replica.getBrokerId() + ": " + replica.getCutOff()));

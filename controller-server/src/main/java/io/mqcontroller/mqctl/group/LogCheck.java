@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
 /** Orders slaves to compare their logs with their master's, waits for the results, and renders them. */
 final class LogCheck {
 
+    private static final long NOTABLE_BYTES = 1L << 30;
+
     private final Session session;
     private final Controllers controllers;
     private final String name;
@@ -93,6 +95,16 @@ final class LogCheck {
                     + Units.bytes(log.getTotalBytes()));
         }
         return left.isEmpty() ? Optional.empty() : Optional.of("compared: " + String.join(", ", left));
+    }
+
+    /** Says how much of a slave's log is compared, if a large part is not. */
+    static Optional<String> coverage(ReplicaDetails replica) {
+        LogComparison log = replica.getLogComparison();
+        return log.getState() == LogState.LOG_COMPARED && log.getTotalBytes() - log.getComparedBytes() >= NOTABLE_BYTES
+                ? Optional.of("replica " + replica.getBrokerId() + " has compared "
+                        + Units.bytes(log.getComparedBytes()) + " of its " + Units.bytes(log.getTotalBytes())
+                        + " of commit log with the master's in this pass")
+                : Optional.empty();
     }
 
     static boolean isDamaged(ReplicaDetails replica) {

@@ -6,15 +6,20 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Plans the comparison of a log: which part comes next, and when. In the background the whole log is gone through, from
- * its first byte to the confirm offset, again and again. When a slave has joined, the bytes that it copied last come
- * first, and a part that an operator asks for comes before all; both are read faster.
+ * Plans the comparison of a log: which part comes next, and when. New data is compared as it is confirmed, while it is still cached.
+ * A slow pass then goes through the whole log, again and again. When a slave has joined, the bytes that it copied last come first,
+ * and a part that an operator asks for comes before all; both are read faster.
  *
  * <p>{@link #next} names a part; the caller compares it and says {@link #done}. A part that is not done is named again.
  */
 public final class ComparisonPlan {
     /** How much of the end of its log a slave compares first when it joins. */
     static final long JOIN_BYTES = 64L << 20;
+
+    /** Older data may have left the page cache, so it is left to the pass. */
+    static final long MAX_NEW_BYTES = 1L << 30;
+
+    private static final long UNKNOWN = -1;
 
     /** The pass was begun before a restart: the next one follows at once. */
     private static final long INTERRUPTED = Long.MIN_VALUE;
@@ -59,6 +64,17 @@ public final class ComparisonPlan {
     private ByteRange log = ByteRange.NONE;
     private long position;
     private long passBeganMs = INTERRUPTED;
+    /** Where the pass began, or continued after expiry had overtaken it twice. */
+    private long passFrom;
+
+    private int overtaken;
+    private boolean passEnded;
+    /** The range that was compared when it was new. */
+    private long newFrom = UNKNOWN;
+
+    private long newUntil = UNKNOWN;
+    private boolean namedNew;
+    private long nowMs;
     private long dueMs = Long.MIN_VALUE;
     private long wholePassEndedMs = Long.MIN_VALUE;
     private long newestOrder;
@@ -93,7 +109,13 @@ public final class ComparisonPlan {
      * @param common what both logs have, and neither will change
      */
     public Optional<ByteRange> next(long nowMs, ByteRange common) {
+        this.nowMs = nowMs;
         log = common;
+        followEnd();
+        namedNew = hasNew() && (nowMs < dueMs || urgentParts.isEmpty());
+        if (namedNew) {
+            return Optional.of(part(new ByteRange(newUntil, log.to())));
+        }
         if (nowMs < dueMs) {
             return Optional.empty();
         }
@@ -110,10 +132,31 @@ public final class ComparisonPlan {
         return nextOfPass(nowMs);
     }
 
+    private void followEnd() {
+        if (newUntil < log.from() || log.to() - newUntil > MAX_NEW_BYTES) {
+            newFrom = log.to();
+            newUntil = log.to();
+        }
+        newUntil = Math.min(newUntil, log.to());
+        newFrom = Math.min(newFrom, newUntil);
+    }
+
+    /** Only whole parts count, so that a slow log causes few requests. */
+    private boolean hasNew() {
+        return log.to() / pace.partBytes() > newUntil / pace.partBytes();
+    }
+
     private Optional<ByteRange> nextOfPass(long nowMs) {
-        if (position <= log.from() || position >= log.to()) {
+        if (passEnded || position == 0 || position >= log.to()) {
+            passEnded = false;
             position = log.from();
+            passFrom = position;
             passBeganMs = nowMs;
+            overtaken = 0;
+        } else if (position < log.from()) {
+            // A pass that is slower than the log grows would only ever compare what is about to be deleted.
+            position = ++overtaken > 1 ? log.from() + log.length() / 2 : log.from();
+            passFrom = position;
         }
         if (position >= log.to()) {
             dueMs = nowMs + pace.leastPassMs();
@@ -133,6 +176,10 @@ public final class ComparisonPlan {
 
     /** This part, which {@link #next} has named, is equal now, or will not be compared again before its turn. */
     public void done(long nowMs, ByteRange part) {
+        if (namedNew) {
+            newUntil = part.to();
+            return;
+        }
         UrgentPart urgent = urgentParts.peekFirst();
         if (urgent != null) {
             urgent.position = part.to();
@@ -145,7 +192,10 @@ public final class ComparisonPlan {
         position = part.to();
         dueMs = nowMs + part.length() * 1_000 / pace.bytesPerSecond();
         if (position >= log.to()) {
-            wholePassEndedMs = nowMs;
+            passEnded = true;
+            if (passFrom <= log.from()) {
+                wholePassEndedMs = nowMs;
+            }
             if (passBeganMs != INTERRUPTED) {
                 dueMs = Math.max(dueMs, passBeganMs + pace.leastPassMs());
             }
@@ -160,7 +210,7 @@ public final class ComparisonPlan {
 
     /** When {@link #next} may have something. */
     public long dueMs() {
-        return dueMs;
+        return hasNew() ? nowMs : dueMs;
     }
 
     /** Where a pass is to go on after a restart. */
@@ -179,13 +229,15 @@ public final class ComparisonPlan {
         return urgent != null && urgent.whole != null ? urgent.whole.length() : log.length();
     }
 
-    /** How much of {@link #totalBytes} is compared. */
+    /** How much of {@link #totalBytes} is compared, by the pass or when it was new. */
     public long comparedBytes() {
         UrgentPart urgent = urgentParts.peekFirst();
         if (urgent != null && urgent.whole != null) {
             return urgent.position - urgent.whole.from();
         }
-        return Math.max(0, Math.min(position, log.to()) - log.from());
+        ByteRange passed = new ByteRange(Math.min(passFrom, position), position).and(log);
+        ByteRange whenNew = new ByteRange(Math.max(0, newFrom), Math.max(0, newUntil)).and(log);
+        return passed.length() + whenNew.length() - passed.and(whenNew).length();
     }
 
     /** The time since a pass in the background has last come to the end of the log; empty: none has yet. */

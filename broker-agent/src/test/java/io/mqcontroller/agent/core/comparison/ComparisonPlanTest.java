@@ -97,11 +97,53 @@ class ComparisonPlanTest {
     void whatHasExpiredMeanwhileIsLeftOut() {
         ComparisonPlan plan = new ComparisonPlan(PACE, 0);
         runUntil(plan, 1_000 + 1_000);
-        log = new ByteRange(5 * MEGABYTE, 12 * MEGABYTE);
+        log = new ByteRange(5 * MEGABYTE, 10 * MEGABYTE);
         assertEquals(5 * MEGABYTE, plan.next(nowMs + 1_000, log).orElseThrow().from());
         log = new ByteRange(5 * MEGABYTE, 6 * MEGABYTE + 10);
         plan.done(nowMs + 1_000, new ByteRange(5 * MEGABYTE, 6 * MEGABYTE));
         assertEquals(10, plan.next(nowMs + 2_000, log).orElseThrow().length(), "the last part is short");
+    }
+
+    /** The log grows five times faster than the pass, and keeps 100 s. */
+    private List<ByteRange> growFor(ComparisonPlan plan, int seconds) {
+        List<ByteRange> parts = new ArrayList<>();
+        for (int second = 0; second < seconds; second++) {
+            long end = log.to() + 10 * MEGABYTE;
+            log = new ByteRange(Math.max(0, end - 1_000 * MEGABYTE), end);
+            parts.addAll(runUntil(plan, nowMs + 1_000));
+        }
+        return parts;
+    }
+
+    @Test
+    void newDataIsComparedFirstHoweverFastTheLogGrows() {
+        ComparisonPlan plan = new ComparisonPlan(PACE, 0);
+        growFor(plan, 300);
+        long end = log.to();
+
+        assertEquals(end, growFor(plan, 1).get(0).from());
+        assertEquals(plan.totalBytes(), plan.comparedBytes());
+    }
+
+    @Test
+    void aPassThatExpiryOvertakesMovesToYoungerDataAndIsNotCalledWhole() {
+        ComparisonPlan plan = new ComparisonPlan(PACE, 0);
+        log = new ByteRange(0, 1_000 * MEGABYTE);
+        growFor(plan, 10);
+
+        assertTrue(plan.position() > log.from() + 100 * MEGABYTE);
+        runUntil(plan, nowMs + 400_000);
+        assertEquals(Optional.empty(), plan.wholePassMsAgo(nowMs));
+    }
+
+    @Test
+    void aCopyThatOutrunsTheComparisonIsLeftToThePass() {
+        ComparisonPlan plan = new ComparisonPlan(PACE, 0);
+        runUntil(plan, 1_000 + 1_000);
+        log = new ByteRange(0, 2 * ComparisonPlan.MAX_NEW_BYTES);
+
+        assertEquals(2, runUntil(plan, nowMs + 1_000).size());
+        assertEquals(4 * MEGABYTE, plan.comparedBytes());
     }
 
     @Test

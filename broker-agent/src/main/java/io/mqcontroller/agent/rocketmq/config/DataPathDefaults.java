@@ -31,18 +31,30 @@ final class DataPathDefaults {
     /** The defaults that apply beside these keys of the file. TLS keeps the codec threads, because its handshakes are slow. */
     static Properties beside(Properties file, RocketMqRelease release, boolean tls) {
         Properties defaults = new Properties();
-        if (!file.containsKey("haTransferBatchSize")) {
-            defaults.setProperty("haTransferBatchSize", Integer.toString(HA_BATCH_BYTES));
-        }
-        if (release.has(Trait.ASYNCHRONOUS_POP_CHECKPOINTS) && !file.containsKey("appendCkAsync")) {
+        defaults.setProperty("haTransferBatchSize", Integer.toString(HA_BATCH_BYTES));
+        if (release.has(Trait.ASYNCHRONOUS_POP_CHECKPOINTS)) {
             // A pop would wait for one replicated write per queue. Either way, its offset moves only after that write.
             defaults.setProperty("appendCkAsync", "true");
+        }
+        boolean syncs = file.getProperty("flushDiskType", "").equals("SYNC_FLUSH");
+        if (isOn(file, "transientStorePoolEnable") && (syncs || isOn(file, "allAckInSyncStateSet"))) {
+            // A send waits until its message has left the write buffer, which RocketMQ empties every 200 ms or 16 KiB.
+            defaults.setProperty("commitCommitLogLeastPages", "0");
+            if (syncs) {
+                // In this mode a send does not wake that thread.
+                defaults.setProperty("commitIntervalCommitLog", "1");
+            }
         }
         boolean threadsChosen = THREAD_KEYS.stream().anyMatch(file::containsKey);
         if (release.has(Trait.OPTIONAL_CODEC_THREADS) && !tls && !threadsChosen) {
             defaults.setProperty(CODEC_THREADS, "false");
             defaults.setProperty("serverSelectorThreads", Integer.toString(SOCKET_THREADS));
         }
+        file.stringPropertyNames().forEach(defaults::remove);
         return defaults;
+    }
+
+    private static boolean isOn(Properties file, String key) {
+        return Boolean.parseBoolean(file.getProperty(key));
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -25,6 +26,21 @@ class DataPathDefaultsTest {
         assertEquals("false", DataPathDefaults.beside(file, NEW, false).get("serverNettyWorkerGroupEnable"));
         assertEquals(withoutThreads, DataPathDefaults.beside(file, NEW, true));
         assertEquals(withoutThreads, DataPathDefaults.beside(file, new RocketMqRelease(5, 4, 0), false));
+    }
+
+    @Test
+    void theWriteBufferIsEmptiedPromptlyIfSendsWaitForThat() {
+        file.setProperty("transientStorePoolEnable", "true");
+        assertNull(DataPathDefaults.beside(file, NEW, true).get("commitCommitLogLeastPages"));
+
+        file.setProperty("allAckInSyncStateSet", "true");
+        assertEquals("0", DataPathDefaults.beside(file, NEW, true).get("commitCommitLogLeastPages"));
+
+        file.setProperty("flushDiskType", "SYNC_FLUSH");
+        assertEquals("1", DataPathDefaults.beside(file, NEW, true).get("commitIntervalCommitLog"));
+
+        file.setProperty("commitIntervalCommitLog", "50");
+        assertNull(DataPathDefaults.beside(file, NEW, true).get("commitIntervalCommitLog"));
     }
 
     @Test

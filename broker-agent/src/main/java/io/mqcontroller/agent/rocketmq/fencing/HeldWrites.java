@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class HeldWrites {
     static final long MAX_BYTES = 32L << 20;
 
+    /** For this long after a promotion, the JVM may still be compiling the code that serves clients. */
+    static final long WARM_UP_MS = 30_000;
+
     /** The permit is a deadline that announces no change, so it is polled while writes are held. */
     private static final long POLL_NANOS = 1_000_000;
 
@@ -36,6 +39,8 @@ public final class HeldWrites {
     /** Whether the last write had a permit, and no reason for its end was announced since. */
     private volatile boolean expectsPermit;
 
+    private volatile long warmAtMs = Long.MIN_VALUE;
+
     private record Held(long arrivedMs, long bytes, Runnable release) {}
 
     enum Outcome {
@@ -53,6 +58,7 @@ public final class HeldWrites {
 
     public synchronized void onPromotion() {
         admission.onPromotion(nowMs.getAsLong());
+        warmAtMs = nowMs.getAsLong() + WARM_UP_MS;
         mayHold = true;
     }
 
@@ -86,6 +92,14 @@ public final class HeldWrites {
             mayHold = true;
         }
         expectsPermit = permitted;
+    }
+
+    boolean isWarmingUp() {
+        return nowMs() < warmAtMs;
+    }
+
+    long nowMs() {
+        return nowMs.getAsLong();
     }
 
     /** Whether a write that cannot pass now is queued. */

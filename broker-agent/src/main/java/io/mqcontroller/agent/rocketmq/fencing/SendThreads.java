@@ -1,20 +1,26 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.remoting.netty.RequestTask;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs sends on one thread for as long as they may be held, and otherwise on RocketMQ's pool. A former master forwards its waiting sends in
- * a burst, which the pool would reorder before they reach {@link HeldWrites}. It would also reject those that queue for 200 ms
- * while a new master loads its classes.
+ * a burst, which the pool would reorder before they reach {@link HeldWrites}.
  *
  * <p>Without a permit, sends use that thread too: the pool may be stuck in a stalled disk.
+ *
+ * <p>RocketMQ rejects a send that has queued for 200 ms, which a new master often needs while it warms up. During that time a send
+ * may queue for as long as it might have been held.
  */
 @NullMarked
 public final class SendThreads extends ThreadPoolExecutor {
@@ -41,6 +47,26 @@ public final class SendThreads extends ThreadPoolExecutor {
     /** The only method that RocketMQ's server calls. */
     @Override
     public Future<?> submit(Runnable send) {
-        return held.takesWrites() || !hasPermit.getAsBoolean() ? super.submit(send) : pool.submit(send);
+        if (held.takesWrites() || !hasPermit.getAsBoolean()) {
+            return super.submit(send);
+        }
+        if (!held.isWarmingUp() || !(send instanceof RequestTask request)) {
+            return pool.submit(send);
+        }
+        long queuedMs = held.nowMs();
+        // RocketMQ's limit applies only to the tasks that the pool has wrapped itself.
+        FutureTask<?> patient = new FutureTask<>(() -> runUnlessOverdue(request, held.nowMs() - queuedMs), null);
+        pool.execute(patient);
+        return patient;
+    }
+
+    private static void runUnlessOverdue(RequestTask send, long waitedMs) {
+        if (waitedMs < WriteAdmission.HOLD_MS) {
+            send.run();
+        } else {
+            send.returnResponse(
+                    ResponseCode.SYSTEM_BUSY,
+                    "[TIMEOUT_CLEAN_QUEUE]broker busy: the send has queued for " + waitedMs + " ms");
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mqcontroller.agent.core.CommitRule;
@@ -13,10 +15,21 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.broker.latency.BrokerFastFailure;
+import org.apache.rocketmq.common.thread.FutureTaskExtThreadPoolExecutor;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -151,6 +164,37 @@ class AdmittingProcessorTest {
         nowMs += WriteAdmission.HOLD_MS;
         assertThrows(RejectedExecutionException.class, () -> threads.submit(() -> {}));
         threads.shutdown();
+    }
+
+    @Test
+    void aNewMasterLetsSendsQueueAsLongAsItWouldHoldThem() throws Exception {
+        BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
+        ExecutorService pool = new FutureTaskExtThreadPoolExecutor(
+                1, 1, 1, TimeUnit.MINUTES, queue, Thread::new, new ThreadPoolExecutor.AbortPolicy());
+        CountDownLatch busy = new CountDownLatch(1);
+        pool.execute(new FutureTask<>(() -> busy.await(60, TimeUnit.SECONDS)));
+        SendThreads threads = new SendThreads(pool, held, () -> true);
+        leadWith(1L, 2L);
+        nowMs += 2 * WriteAdmission.HOLD_MS;
+        List<String> served = new CopyOnWriteArrayList<>();
+
+        threads.submit(task(() -> served.add("overdue")));
+        nowMs += WriteAdmission.HOLD_MS;
+        Future<?> inTime = threads.submit(task(() -> served.add("in time")));
+        assertNull(BrokerFastFailure.castRunnable(queue.peek()), "RocketMQ would reject it after 200 ms");
+        busy.countDown();
+        inTime.get();
+
+        assertEquals(List.of("in time"), served);
+        assertEquals(
+                ResponseCode.SYSTEM_BUSY, client.<RemotingCommand>readOutbound().getCode());
+        nowMs += HeldWrites.WARM_UP_MS;
+        assertNotNull(BrokerFastFailure.castRunnable((Runnable) threads.submit(task(() -> {}))));
+        pool.shutdown();
+    }
+
+    private RequestTask task(Runnable send) {
+        return new RequestTask(send, client, RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null));
     }
 
     private void leadWith(Long... members) {

@@ -23,6 +23,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.log.Backlog;
+import io.mqcontroller.agent.rocketmq.log.CopiedFiles;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
@@ -102,6 +103,8 @@ final class AgentAssembly {
     private final PeerClient peers;
     private final FollowerLoop keepAlive =
             new FollowerLoop("mqagent-keep-alive", "the keep-alive of other replicas", PeerKeepAlive.PERIOD_MS);
+    private final FollowerLoop fileTimes =
+            new FollowerLoop("mqagent-copied-files", "the dating of copied files", CopiedFiles.PERIOD_MS);
     private final LogExtentWatch extent;
     private final RebuildRequests rebuilds;
     private final LossTracking losses;
@@ -386,14 +389,27 @@ final class AgentAssembly {
                 .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
                 .start();
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
+        startDatingFiles();
         if (config.companion()) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
         }
     }
 
+    private void startDatingFiles() {
+        CopiedFiles files = new CopiedFiles(StoreInternals.innermost(broker.getMessageStore()));
+        fileTimes.start(
+                () -> {
+                    files.update(Optional.ofNullable(roles.followingWithCommonHistory())
+                            .map(role -> logOf(role.masterAddress())::fileAgesMs));
+                    return CopiedFiles.PERIOD_MS;
+                },
+                failure -> {});
+    }
+
     /** Gives the role back first. The broker is then stopped, whether or not that succeeded. */
     void stop(Runnable stopBroker) {
         keepAlive.end();
+        fileTimes.end();
         companion.ifPresent(BrokerCompanion::brokerStops);
         try {
             OrderlyStop.giveRoleBack(agent, replica, permit, forwarding, virtualIp, routes);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -33,6 +34,11 @@ public final class LogRanges implements OwnLog {
     @Override
     public long fileSize() {
         return store.getMessageStoreConfig().getMappedFileSizeCommitLog();
+    }
+
+    /** See {@link CopiedFiles#agesMs}. */
+    public NavigableMap<Long, Long> fileAgesMs(long from) {
+        return CopiedFiles.agesMs(store, from);
     }
 
     /** The bytes from there on, at most {@code length}; fewer where the log ends or a file is missing. */

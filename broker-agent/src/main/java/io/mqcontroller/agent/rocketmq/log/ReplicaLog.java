@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -106,6 +108,19 @@ public final class ReplicaLog implements MasterLog {
         }
     }
 
+    /** See {@link CopiedFiles.Master#fileAgesMs}. */
+    public NavigableMap<Long, Long> fileAgesMs(long from) throws IOException, InterruptedException {
+        RemotingCommand request = group.request(AgentRequest.LOG_STATE.code());
+        request.addExtField(LogStateProcessor.AGES_FROM, Long.toString(from));
+        NavigableMap<Long, Long> ages = new TreeMap<>();
+        askAgent(request).orElse(Map.of()).forEach((name, value) -> {
+            if (name.startsWith(LogStateProcessor.AGE)) {
+                ages.put(Long.parseLong(name.substring(LogStateProcessor.AGE.length())), Long.parseLong(value));
+            }
+        });
+        return ages;
+    }
+
     private String state(String name) throws IOException, InterruptedException {
         Optional<Map<String, String>> ofAgent = askAgent();
         return (ofAgent.isPresent()
@@ -116,8 +131,12 @@ public final class ReplicaLog implements MasterLog {
 
     /** The state of the log; empty if the broker has no agent that tells it. */
     private Optional<Map<String, String>> askAgent() throws IOException, InterruptedException {
+        return askAgent(group.request(AgentRequest.LOG_STATE.code()));
+    }
+
+    private Optional<Map<String, String>> askAgent(RemotingCommand request) throws IOException, InterruptedException {
         try {
-            return Optional.of(table(group.request(AgentRequest.LOG_STATE.code())));
+            return Optional.of(table(request));
         } catch (RefusedException e) {
             if (!e.isUnknownRequest()) {
                 throw e;

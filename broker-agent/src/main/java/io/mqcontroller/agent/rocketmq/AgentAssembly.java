@@ -149,6 +149,10 @@ final class AgentAssembly {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-held-writes")));
         replication.afterTruncation(positions::onTruncation);
+        replication.learnMembersFrom(() -> Optional.ofNullable(status())
+                .map(AgentStatus::confirmed)
+                .map(set -> set.members().size())
+                .orElse(0));
         replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         consumers = new ConsumerRewind(broker, System::nanoTime);

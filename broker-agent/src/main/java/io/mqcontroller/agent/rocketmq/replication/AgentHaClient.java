@@ -39,11 +39,15 @@ class AgentHaClient extends WakeableHaClient {
 
     private static final long LOOK_MS = 100;
 
+    /** The master closes the connection of a silent slave. */
+    private static final long MAX_PAUSE_MS = 2_000;
+
     private final DefaultMessageStore store;
     private final EpochFile epochs;
     private final SlaveLogPreparation preparation;
     private final StoreReserve reserve;
     private final BooleanSupplier inSyncStateSet;
+    private volatile BooleanSupplier dispensable = () -> false;
     private final TopicGuard topics;
     private final SlaveAuthentication authentication;
     private HaHandshake handshake;
@@ -54,6 +58,10 @@ class AgentHaClient extends WakeableHaClient {
     private Optional<SyncedConfirmations> synced = Optional.empty();
 
     private long connectedNanos;
+    /** Decided when the first bytes of a connection have come, because an empty log does not know where the master's begins. */
+    private volatile Optional<BulkCopy> bulk = Optional.empty();
+
+    private long endAtHandshake;
     private volatile JoinPace pace = new JoinPace();
 
     AgentHaClient(
@@ -74,6 +82,11 @@ class AgentHaClient extends WakeableHaClient {
         this.topics = topics;
         this.authentication = authentication;
         reserve = new StoreReserve(store);
+    }
+
+    /** @param groupWritesWithoutThisSlave must not block */
+    void limitRateWhile(BooleanSupplier groupWritesWithoutThisSlave) {
+        dispensable = groupWritesWithoutThisSlave;
     }
 
     /** Connects only when the log agrees with the master's; if not, this thread tries again later. */
@@ -101,7 +114,9 @@ class AgentHaClient extends WakeableHaClient {
             if (reserve.isReached()) {
                 throw new IllegalStateException("the disk is almost full; replication resumes when space is available");
             }
-            if (getCurrentState() == HAConnectionState.HANDSHAKE) {
+            if (getCurrentState() == HAConnectionState.TRANSFER) {
+                limitRate();
+            } else if (getCurrentState() == HAConnectionState.HANDSHAKE) {
                 authentication.onRead(read);
                 HaHandshake.parse(read).ifPresentOrElse(this::onHandshake, this::giveUpIfOverdue);
             }
@@ -123,6 +138,30 @@ class AgentHaClient extends WakeableHaClient {
     @Override
     protected void waitForRunning(long ms) {
         super.waitForRunning(pace.retryMs(ms));
+    }
+
+    /** A group that lacks this slave to accept writes gets it as fast as possible. */
+    private void limitRate() {
+        long end = store.getMaxPhyOffset();
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        if (end > endAtHandshake) {
+            endAtHandshake = Long.MAX_VALUE;
+            bulk = BulkCopy.of(end, handshake.logEnd(), nowMs);
+        }
+        if (bulk.isPresent()) {
+            long limit = dispensable.getAsBoolean()
+                    ? store.getMessageStoreConfig().getMaxHaTransferByteInSecond()
+                    : Long.MAX_VALUE;
+            long pauseMs = bulk.get().pauseMs(end, limit, nowMs);
+            if (pauseMs > 0) {
+                super.waitForRunning(Math.min(pauseMs, MAX_PAUSE_MS));
+            }
+        }
+    }
+
+    /** How far the copy of a large backlog is. */
+    Optional<String> copyProgress() {
+        return getCurrentState() == HAConnectionState.TRANSFER ? bulk.flatMap(BulkCopy::progress) : Optional.empty();
     }
 
     /** Lets a frame go to the master, now or later; false ends the connection. */
@@ -197,6 +236,7 @@ class AgentHaClient extends WakeableHaClient {
             connectedNanos = System.nanoTime();
             copied = Optional.empty();
             synced = Optional.empty();
+            bulk = Optional.empty();
         } else if (state == HAConnectionState.TRANSFER) {
             if (store.isSyncDiskFlush()) {
                 LogRanges log = new LogRanges(store);
@@ -204,6 +244,7 @@ class AgentHaClient extends WakeableHaClient {
             }
             // Not sooner: in its handshake 5.3 removes an epoch that begins where the log ends.
             epochs.beforeCopying(store.getMaxPhyOffset(), handshake.epochs());
+            endAtHandshake = store.getMaxPhyOffset();
             copied = Optional.of(new CopyCheck(store, topics::onReceived));
             StoreInternals.forgetReceivedEpoch(this);
             StoreInternals.makeReportDue(this);

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -51,6 +52,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private volatile long brokerId;
 
     private volatile Runnable truncationListener = () -> {};
+    private volatile IntSupplier members = () -> 0;
     private volatile CommitRule rule = new CommitRule(0, Set.of(), 0, 1);
     private final Function<String, MasterLog> replicaLogs;
     private final BooleanSupplier inSyncStateSet;
@@ -115,6 +117,11 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         authentication = rules.asSlave();
     }
 
+    /** @param size of the SyncStateSet, as far as this broker knows; must not block */
+    public void learnMembersFrom(IntSupplier size) {
+        members = size;
+    }
+
     /** The listener runs after each truncation, before the log grows again. */
     public void afterTruncation(Runnable listener) {
         truncationListener = listener;
@@ -177,9 +184,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         }
     }
 
-    /** Why this slave cannot replicate its master's log; empty when it can. */
+    /** Why this slave cannot replicate its master's log, or how far it is with a large backlog. */
     public Optional<String> logProblem() {
-        return authentication.problem().or(preparation::problem);
+        return authentication
+                .problem()
+                .or(preparation::problem)
+                .or(() -> getHAClient() instanceof AgentHaClient client ? client.copyProgress() : Optional.empty());
     }
 
     /**
@@ -260,17 +270,17 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         authentication.clearProblem();
         if (getHAClient() == null) {
             try {
-                StoreInternals.replaceClient(
+                AgentHaClient client = new AgentHaClient(
                         this,
-                        new AgentHaClient(
-                                this,
-                                getDefaultMessageStore(),
-                                epochs,
-                                slaveId,
-                                preparation,
-                                inSyncStateSet,
-                                topics,
-                                authentication));
+                        getDefaultMessageStore(),
+                        epochs,
+                        slaveId,
+                        preparation,
+                        inSyncStateSet,
+                        topics,
+                        authentication);
+                client.limitRateWhile(() -> !inSyncStateSet.getAsBoolean() && members.getAsInt() >= minimum());
+                StoreInternals.replaceClient(this, client);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

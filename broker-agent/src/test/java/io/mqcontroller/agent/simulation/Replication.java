@@ -22,6 +22,9 @@ final class Replication {
     private final SimBroker broker;
     private final BrokerLog log;
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
+    /** Since when each slave has lacked a change of metadata that a client waits for. */
+    private final SortedMap<Long, Long> metadataLackedSinceMs = new TreeMap<>();
+
     private SimNetwork.Link upstream;
     private String upstreamAddress = "";
     private boolean aligned;
@@ -74,6 +77,12 @@ final class Replication {
         session.open = false;
         session.link.close(broker);
         broker.onSlaves();
+    }
+
+    /** The slave keeps replicating the log, but gets no metadata for this long, as if it could not reach the client port. */
+    void withholdMetadata(long slave, long forUs) {
+        metadataLackedSinceMs.put(slave, broker.simulation.virtualMs());
+        broker.after(forUs, () -> metadataLackedSinceMs.remove(slave));
     }
 
     private void onHello(SimNetwork.Link link, long slave, boolean learner, SimBroker from) {
@@ -192,14 +201,19 @@ final class Replication {
     List<SlaveProgress> progress() {
         List<SlaveProgress> all = new ArrayList<>();
         sessions.values()
-                .forEach(s -> all.add(new SlaveProgress(s.slaveId, s.open && mayBeInSync(s), s.acked, s.learner)));
+                .forEach(s -> all.add(new SlaveProgress(
+                        s.slaveId, s.open && mayBeInSync(s), s.acked, s.learner, true, -1, metadataLagMs(s))));
         return all;
     }
 
-    /** A slave joins the set only after its queues have been compared. */
+    private long metadataLagMs(Session session) {
+        long nowMs = broker.simulation.virtualMs();
+        return nowMs - metadataLackedSinceMs.getOrDefault(session.slaveId, nowMs);
+    }
+
+    /** A slave joins the set only after its queues have been compared, and with all metadata. */
     private boolean mayBeInSync(Session session) {
-        return session.queues == null
-                || session.queues.isCompared()
+        return ((session.queues == null || session.queues.isCompared()) && metadataLagMs(session) == 0)
                 || broker.writes().waitsFor(session.slaveId);
     }
 

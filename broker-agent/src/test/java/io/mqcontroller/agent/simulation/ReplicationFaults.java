@@ -38,6 +38,7 @@ final class ReplicationFaults {
         SLAVE_HANGS,
         SLAVE_IS_PARTITIONED,
         SLAVE_IS_KILLED,
+        SLAVE_LACKS_METADATA,
         SLAVE_HANGS_REPEATEDLY,
         JOINING_SLAVE_HANGS,
         SLAVES_HANG_IN_TURN,
@@ -97,6 +98,7 @@ final class ReplicationFaults {
             case SLAVE_HANGS -> failOneSlave(first::pause);
             case SLAVE_IS_PARTITIONED -> failOneSlave(() -> faults.partition(first, UNTIL_HEALED_US));
             case SLAVE_IS_KILLED -> failOneSlave(first::crash);
+            case SLAVE_LACKS_METADATA -> failOneSlave(this::withholdMetadata);
             case SLAVE_HANGS_REPEATEDLY -> failOneSlave(this::hangAgainAfterReadmission);
             case JOINING_SLAVE_HANGS -> failOneSlave(this::hangWhileJoining);
             case SLAVES_HANG_IN_TURN -> failSlavesInTurn(second::pause);
@@ -139,6 +141,15 @@ final class ReplicationFaults {
         require(new WritesSucceedInTime(master, EVICTION_MS, simulation::virtualMs));
         require(new HealthySlavesStay(List.of(second)));
         fault.run();
+    }
+
+    private void withholdMetadata() {
+        master.replication().withholdMetadata(first.brokerId(), 5_000_000);
+        after(EVICTION_MS, () -> {
+            if (isMember(first)) {
+                throw new MissedDeadline("a slave that delays metadata is still a member");
+            }
+        });
     }
 
     private void hangAgainAfterReadmission() {

@@ -273,6 +273,7 @@ public final class CompatibilityTable {
                             "maybeExpandInSyncStateSet setLocalBrokerId truncateEpochFilePrefix",
                             "addConnection removeConnection getConnectionList notifyTransferSome"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
+                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "allWaitForRunning"),
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "createConnection getServiceName"),

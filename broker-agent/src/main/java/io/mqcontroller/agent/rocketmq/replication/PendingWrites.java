@@ -55,6 +55,12 @@ final class PendingWrites extends GroupTransferService {
         write.wakeupCustomer(outcome);
     }
 
+    boolean isEmpty() {
+        synchronized (waiting) {
+            return waiting.isEmpty();
+        }
+    }
+
     /** Completes the writes that are confirmed or overdue. Their responses are built on the calling thread. */
     void complete() {
         List<Runnable> completions = new ArrayList<>();

@@ -2,8 +2,10 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.mqcontroller.agent.core.CommitRule;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +50,13 @@ class PendingWritesTest {
         confirm(2, 100);
         confirm(3, 100);
         assertEquals(PutMessageStatus.PUT_OK, write(100, ALL).getNow(null));
+    }
+
+    @Test
+    void aSenderDoesNotSleepWhileABufferedWriteIsPending() {
+        write(100, ALL);
+        SenderWakeUps sender = new SenderWakeUps(() -> !writes.isEmpty());
+        assertTimeoutPreemptively(Duration.ofSeconds(WITHIN_S), () -> sender.allWaitForRunning(timeoutMs));
     }
 
     @Test

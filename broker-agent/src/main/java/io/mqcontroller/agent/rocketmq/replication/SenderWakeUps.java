@@ -1,0 +1,25 @@
+package io.mqcontroller.agent.rocketmq.replication;
+
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.store.ha.WaitNotifyObject;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lets the threads that send the commit log to slaves poll while a send waits for the write buffer. RocketMQ wakes them at the append,
+ * when they cannot read the message yet, and they would then sleep for 100 ms.
+ */
+@NullMarked
+final class SenderWakeUps extends WaitNotifyObject {
+    private static final long POLL_MS = 1;
+
+    private final BooleanSupplier awaitsBufferedWrite;
+
+    SenderWakeUps(BooleanSupplier awaitsBufferedWrite) {
+        this.awaitsBufferedWrite = awaitsBufferedWrite;
+    }
+
+    @Override
+    public void allWaitForRunning(long ms) {
+        super.allWaitForRunning(awaitsBufferedWrite.getAsBoolean() ? POLL_MS : ms);
+    }
+}

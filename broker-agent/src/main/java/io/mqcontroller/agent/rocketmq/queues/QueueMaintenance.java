@@ -54,6 +54,7 @@ final class QueueMaintenance {
 
     /** Rebuilds the damaged queues of a starting store. After a failure, the next promotion or comparison tries again. */
     synchronized void start() {
+        queues.onLoaded();
         dispatcher.onTruncation(store.getMaxPhyOffset());
         queues.deletions().limitTo(store.getMaxPhyOffset());
         try {

@@ -41,6 +41,7 @@ final class StoreQueues {
     private final QueueStorage storage;
     private final Deletions deletions;
     private final QueueEnds ends = new QueueEnds();
+    private volatile boolean loaded;
 
     StoreQueues(DefaultMessageStore store, Deletions deletions) {
         this.deletions = deletions;
@@ -118,8 +119,7 @@ final class StoreQueues {
             return QueueState.expired(isBatch(queue), end);
         }
         QueueEntry first = entry(queue, firstUnexpired(queue, 0, end - 1)).orElse(last.get());
-        // A recovery ends with a truncation of its own.
-        if (queue instanceof ConsumeQueue && !store.isShutdown()) {
+        if (queue instanceof ConsumeQueue && loaded) {
             ends.put(queue, first, last.get(), version);
         }
         return new QueueState(
@@ -266,6 +266,11 @@ final class StoreQueues {
 
     void delete(QueueId id) throws IOException {
         storage.delete(id.topic(), id.number());
+    }
+
+    /** Nothing is cached before this call, because RocketMQ's recovery truncates queues unannounced. */
+    void onLoaded() {
+        loaded = true;
     }
 
     /** To be called when the commit log is truncated at this position, and before it grows again. */

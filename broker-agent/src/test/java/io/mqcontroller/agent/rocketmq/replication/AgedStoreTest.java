@@ -29,8 +29,9 @@ class AgedStoreTest extends StoreScenario {
 
     private final AtomicInteger reads = new AtomicInteger();
 
-    @Test
-    void aFailoverThatTruncatesReadsNoQuietQueue() throws Exception {
+    @ParameterizedTest(name = "restarted: {0}")
+    @ValueSource(booleans = {false, true})
+    void aFailoverThatTruncatesReadsNoQuietQueue(boolean restarted) throws Exception {
         StoreReplica master = startWithCountedQueue(1, "quiet");
         StoreReplica next = startWithCountedQueue(2, "quiet");
         StoreReplica ahead = startWithCountedQueue(3, "quiet");
@@ -42,6 +43,11 @@ class AgedStoreTest extends StoreScenario {
             slave.awaitAllOf(master);
             within("it has compared its queues").until(slave.queues().compareNow()::getAsBoolean);
             slave.queues().checkpoint();
+            if (restarted) {
+                slave.restart(false);
+                slave.follow(master, 1);
+                slave.awaitAllOf(master);
+            }
         }
         next.disconnect();
         master.write("only on one slave", 5);
@@ -122,9 +128,13 @@ class AgedStoreTest extends StoreScenario {
 
     private StoreReplica startWithCountedQueue(long id, String topic) throws Exception {
         StoreReplica replica = new StoreReplica(folder.resolve("replica-" + id), id, replicas);
+        replica.afterLoad(store -> {
+            CountedQueue queue = new CountedQueue(topic, replica.folder().resolve("consumequeue"), store);
+            assertTrue(queue.load());
+            queue.recover();
+            store.getConsumeQueueTable().put(topic, new ConcurrentHashMap<>(Map.of(0, queue)));
+        });
         replica.restart(false);
-        CountedQueue queue = new CountedQueue(topic, replica.folder().resolve("consumequeue"), replica.store());
-        replica.store().getConsumeQueueTable().put(topic, new ConcurrentHashMap<>(Map.of(0, queue)));
         return replica;
     }
 

@@ -73,6 +73,7 @@ public final class StoreReplica implements AutoCloseable {
     private long checkedUntil;
     private final StoreQueueHost host;
     private Consumer<AgentStoreConfig> settings = config -> {};
+    private Consumer<DefaultMessageStore> afterLoad = loaded -> {};
 
     private volatile boolean inSyncStateSet = true;
 
@@ -103,6 +104,11 @@ public final class StoreReplica implements AutoCloseable {
     public StoreReplica with(Consumer<AgentStoreConfig> changes) {
         settings = changes;
         return this;
+    }
+
+    /** Runs at every later start, between the store's load and its start. */
+    void afterLoad(Consumer<DefaultMessageStore> action) {
+        afterLoad = action;
     }
 
     /** The broker metadata, which outlives a restart. */
@@ -196,6 +202,7 @@ public final class StoreReplica implements AutoCloseable {
         broker = new RecordingBroker(store, () -> services.map(StoreServices::positions));
         roles = new StoreRoleSwitch(store, replication, broker);
         assertTrue(store.load());
+        afterLoad.accept(store);
         if (config.isTimerWheelEnable()) {
             services = Optional.of(new StoreServices(store, folder, checkedUntil));
         }

@@ -96,7 +96,9 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     /** Needs the processors of all writes to be registered. */
     void admitWrites(HeldWrites held, WritesInProgress writes, Supplier<CommitRule> rule) {
-        runOn(AdmittingProcessor.SENDS, new SendThreads(broker.getSendMessageExecutor(), held, writes::mayBegin));
+        runOn(
+                AdmittingProcessor.SENDS,
+                new SendThreads(broker.getSendMessageExecutor(), held, writes::mayBegin, broker.getBrokerConfig()));
         // A send-back blocks its thread until it is replicated. Behind it, RocketMQ would reject sends after 200 ms.
         runOn(
                 List.of(RequestCode.CONSUMER_SEND_MSG_BACK),

@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
@@ -30,8 +31,9 @@ public final class SendThreads extends ThreadPoolExecutor {
     private final ExecutorService pool;
     private final HeldWrites held;
     private final BooleanSupplier hasPermit;
+    private final BrokerConfig config;
 
-    public SendThreads(ExecutorService pool, HeldWrites held, BooleanSupplier hasPermit) {
+    public SendThreads(ExecutorService pool, HeldWrites held, BooleanSupplier hasPermit, BrokerConfig config) {
         super(
                 0,
                 1,
@@ -42,6 +44,7 @@ public final class SendThreads extends ThreadPoolExecutor {
         this.pool = pool;
         this.held = held;
         this.hasPermit = hasPermit;
+        this.config = config;
     }
 
     /** The only method that RocketMQ's server calls. */
@@ -50,7 +53,7 @@ public final class SendThreads extends ThreadPoolExecutor {
         if (held.takesWrites() || !hasPermit.getAsBoolean()) {
             return super.submit(send);
         }
-        if (!held.isWarmingUp() || !(send instanceof RequestTask request)) {
+        if (!held.isWarmingUp() || !rejectsEarly() || !(send instanceof RequestTask request)) {
             return pool.submit(send);
         }
         long queuedMs = held.nowMs();
@@ -58,6 +61,10 @@ public final class SendThreads extends ThreadPoolExecutor {
         FutureTask<?> patient = new FutureTask<>(() -> runUnlessOverdue(request, held.nowMs() - queuedMs), null);
         pool.execute(patient);
         return patient;
+    }
+
+    private boolean rejectsEarly() {
+        return config.isBrokerFastFailureEnable() && config.getWaitTimeMillsInSendQueue() < WriteAdmission.HOLD_MS;
     }
 
     private static void runUnlessOverdue(RequestTask send, long waitedMs) {

@@ -27,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.latency.BrokerFastFailure;
+import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.thread.FutureTaskExtThreadPoolExecutor;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.RequestTask;
@@ -158,7 +159,7 @@ class AdmittingProcessorTest {
     void sendsBypassRocketMqsPoolOnlyWhileTheyMayBeHeld() throws Exception {
         ExecutorService rejecting = Executors.newCachedThreadPool();
         rejecting.shutdown();
-        SendThreads threads = new SendThreads(rejecting, held, () -> true);
+        SendThreads threads = new SendThreads(rejecting, held, () -> true, new BrokerConfig());
         leadWith(1L, 2L);
         threads.submit(() -> {}).get();
         nowMs += WriteAdmission.HOLD_MS;
@@ -173,7 +174,8 @@ class AdmittingProcessorTest {
                 1, 1, 1, TimeUnit.MINUTES, queue, Thread::new, new ThreadPoolExecutor.AbortPolicy());
         CountDownLatch busy = new CountDownLatch(1);
         pool.execute(new FutureTask<>(() -> busy.await(60, TimeUnit.SECONDS)));
-        SendThreads threads = new SendThreads(pool, held, () -> true);
+        BrokerConfig config = new BrokerConfig();
+        SendThreads threads = new SendThreads(pool, held, () -> true, config);
         leadWith(1L, 2L);
         nowMs += 2 * WriteAdmission.HOLD_MS;
         List<String> served = new CopyOnWriteArrayList<>();
@@ -188,6 +190,10 @@ class AdmittingProcessorTest {
         assertEquals(List.of("in time"), served);
         assertEquals(
                 ResponseCode.SYSTEM_BUSY, client.<RemotingCommand>readOutbound().getCode());
+        config.setWaitTimeMillsInSendQueue(5_000);
+        assertNotNull(
+                BrokerFastFailure.castRunnable((Runnable) threads.submit(task(() -> {}))), "a longer limit stays");
+        config.setWaitTimeMillsInSendQueue(200);
         nowMs += HeldWrites.WARM_UP_MS;
         assertNotNull(BrokerFastFailure.castRunnable((Runnable) threads.submit(task(() -> {}))));
         pool.shutdown();

@@ -31,7 +31,7 @@ final class BulkCopy {
         this.until = until;
         beganMs = nowMs;
         position = from;
-        dueMs = nowMs;
+        dueMs = (double) nowMs;
         progress = Optional.of(describe());
     }
 
@@ -46,12 +46,13 @@ final class BulkCopy {
             progress = Optional.empty();
             return 0;
         }
-        dueMs = Math.max(dueMs, nowMs - MAX_BURST_MS) + (end - position) * 1_000.0 / Math.max(1, bytesPerSecond);
+        dueMs = Math.max(dueMs, (double) (nowMs - MAX_BURST_MS))
+                + 1_000.0 * (double) (end - position) / (double) Math.max(1, bytesPerSecond);
         position = end;
         long reached = (end - from) * 100 / (until - from);
         if (reached > percent && (percent == 0 || reached / STEP_PERCENT > percent / STEP_PERCENT)) {
             percent = reached;
-            double remainingMs = (double) (nowMs - beganMs) * (until - end) / (end - from);
+            double remainingMs = (double) (nowMs - beganMs) * ((double) (until - end) / (double) (end - from));
             progress = Optional.of(describe() + ", about " + (long) Math.ceil(remainingMs / 60_000) + " min remain");
         }
         return Math.max(0, (long) dueMs - nowMs);

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.probes.BrokerCondition;
-import io.mqcontroller.agent.rocketmq.admission.TransactionCheckSender;
 import io.mqcontroller.agent.rocketmq.compat.BulkFlushWheel;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
@@ -150,7 +149,7 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     public Broker2Client getBroker2Client() {
-        return new TransactionCheckSender(this);
+        return new AgentBroker2Client(this);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq;
 
 import io.netty.channel.Channel;
 import org.apache.rocketmq.broker.BrokerController;
@@ -12,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
  * ACL 2.0 authorizes the response by it. RocketMQ names its internal topic of half messages, to which a producer has no permission.
  */
 @NullMarked
-public final class TransactionCheckSender extends Broker2Client {
-    public TransactionCheckSender(BrokerController broker) {
+public final class AgentBroker2Client extends Broker2Client {
+    public AgentBroker2Client(BrokerController broker) {
         super(broker);
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.netty.channel.Channel;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.net.Broker2Client;
@@ -7,22 +8,35 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.protocol.header.CheckTransactionStateRequestHeader;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Names a transaction's own topic when the broker asks its producer for the outcome. The producer repeats that name in its response, and
- * ACL 2.0 authorizes the response by it. RocketMQ names its internal topic of half messages, to which a producer has no permission.
- */
+/** Corrects the requests that the broker sends to its clients. */
 @NullMarked
-public final class AgentBroker2Client extends Broker2Client {
-    public AgentBroker2Client(BrokerController broker) {
+final class AgentBroker2Client extends Broker2Client {
+
+    private final BrokerController broker;
+
+    AgentBroker2Client(BrokerController broker) {
         super(broker);
+        this.broker = broker;
     }
 
-    /** @param message has its own topic again */
+    /**
+     * Names the transaction's own topic. The producer repeats that name in its response, and ACL 2.0 authorizes the response by it.
+     * RocketMQ names its internal topic of half messages, to which a producer has no permission.
+     *
+     * @param message has its own topic again
+     */
     @Override
     public void checkProducerTransactionState(
             String group, Channel channel, CheckTransactionStateRequestHeader header, MessageExt message)
             throws Exception {
         header.setTopic(message.getTopic());
         super.checkProducerTransactionState(group, channel, header, message);
+    }
+
+    @Override
+    public void notifyConsumerIdsChanged(Channel channel, String group) {
+        if (new DistinctConsumers(broker.getConsumerManager()).noteChange(channel, group)) {
+            super.notifyConsumerIdsChanged(channel, group);
+        }
     }
 }

@@ -296,7 +296,9 @@ public final class CompatibilityTable {
                             "destroy load recoverOffsetTable truncateDirty correctMinOffset"),
                     overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
-                    overrides(ROCKETMQ + "broker/client/net/Broker2Client", "checkProducerTransactionState"),
+                    overrides(
+                            ROCKETMQ + "broker/client/net/Broker2Client",
+                            "checkProducerTransactionState notifyConsumerIdsChanged"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),

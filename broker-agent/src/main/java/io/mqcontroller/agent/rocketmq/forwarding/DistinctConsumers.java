@@ -1,9 +1,15 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
@@ -24,6 +30,28 @@ public record DistinctConsumers(ConsumerManager consumers) implements RPCHook {
     private static final Comparator<ClientChannelInfo> PREFERRED = Comparator.comparing(DistinctConsumers::isForwarded)
             .reversed()
             .thenComparingLong(ClientChannelInfo::getLastUpdateTimestamp);
+
+    /** By consumer group, what the last notice on a connection stood for. */
+    private static final AttributeKey<Map<String, UUID>> NOTIFIED = AttributeKey.valueOf("mqagent-notified");
+
+    /**
+     * Returns whether the group's clients or topics differ from those at the last call for this connection. RocketMQ notifies all
+     * consumers of a group whenever one of them opens or closes a second connection, as each does after a switchover.
+     */
+    public boolean noteChange(Channel connection, String group) {
+        ConsumerGroupInfo members = consumers.getConsumerGroupInfo(group);
+        if (members == null) {
+            return true;
+        }
+        connection.attr(NOTIFIED).setIfAbsent(new HashMap<>());
+        Map<String, UUID> notified = connection.attr(NOTIFIED).get();
+        // Under the lock, so that the last notice stands for the latest state.
+        synchronized (notified) {
+            String state = new TreeSet<>(members.getAllClientId()) + " " + new TreeSet<>(members.getSubscribeTopics());
+            UUID digest = UUID.nameUUIDFromBytes(state.getBytes(StandardCharsets.UTF_8));
+            return !digest.equals(notified.put(group, digest));
+        }
+    }
 
     /** The broker assigns queues by its own list, so only each client's newest connection stays, and a direct one if possible. */
     @Override

@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -32,6 +34,26 @@ class DistinctConsumersTest {
         new DistinctConsumers(consumers).doBeforeRequest("", request);
 
         assertEquals(expected, group.getChannelInfoTable().keySet());
+    }
+
+    @Test
+    void aSecondConnectionOfAConsumerIsNoChangeOfItsGroup() {
+        ConsumerManager consumers = new ConsumerManager(null, 0);
+        ConsumerGroupInfo group = new ConsumerGroupInfo("g");
+        consumers.getConsumerTable().put("g", group);
+        DistinctConsumers distinct = new DistinctConsumers(consumers);
+        Channel first = connect(group, "a", 1);
+        Channel direct = connect(group, "b", 1);
+        assertTrue(distinct.noteChange(first, "g"));
+
+        Channel forwarded = connect(group, "b", 2);
+        assertFalse(distinct.noteChange(first, "g"));
+        assertTrue(distinct.noteChange(forwarded, "g"), "its list came from another broker");
+        group.getChannelInfoTable().remove(forwarded);
+        assertFalse(distinct.noteChange(first, "g"));
+
+        group.getChannelInfoTable().remove(direct);
+        assertTrue(distinct.noteChange(first, "g"));
     }
 
     private static Channel connect(ConsumerGroupInfo group, String clientId, long heartbeatMs) {

@@ -88,6 +88,16 @@ public final class ClientForwarding {
 
     CompletableFuture<Optional<RemotingCommand>> forward(
             RequestKind kind, ChannelHandlerContext client, RemotingCommand request) {
+        CompletableFuture<Void> turn = sessions.turnOf(client.channel());
+        if (kind.isPoll() && !turn.isDone()) {
+            // A role change wakes all polls, and each would open a connection. One that waits in vain gets an empty
+            // response.
+            return turn.thenApply(begun -> true)
+                    .completeOnTimeout(false, Relay.HOLD_MS, TimeUnit.MILLISECONDS)
+                    .thenCompose(begun -> begun
+                            ? forward(kind, client, request)
+                            : CompletableFuture.completedFuture(Optional.empty()));
+        }
         return relay.forward(kind, client, request).whenComplete((response, failure) -> {
             // Clients that know the new master still send heartbeats here, and tools look things up.
             if (response.isPresent() && kind != RequestKind.SESSION && kind != RequestKind.LOOKUP) {

@@ -4,7 +4,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
@@ -19,7 +23,13 @@ final class ClientSessions {
     private static final AttributeKey<Boolean> WATCHED = AttributeKey.valueOf("mqagent-session");
     private static final AttributeKey<Boolean> COPIED = AttributeKey.valueOf("mqagent-session-copied");
 
+    static final int MAX_CONCURRENT_COPIES = 8;
+
+    private static final long MAX_REST_MS = 250;
+
     private final Relay relay;
+    private final Map<Channel, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
+    private final Semaphore copySlots = new Semaphore(MAX_CONCURRENT_COPIES);
     private final Map<Channel, Heartbeat> heartbeats = new ConcurrentHashMap<>();
 
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request) {}
@@ -43,8 +53,40 @@ final class ClientSessions {
         }
     }
 
+    /** Each copy opens a connection, so only a few run at a time. Thousands would delay the promotion and the sends. */
     void copyAll() {
-        heartbeats.values().forEach(last -> copy(last.client(), last.request()));
+        heartbeats.keySet().forEach(channel -> waiting.computeIfAbsent(channel, added -> new CompletableFuture<>()));
+        copyMore();
+    }
+
+    /** Completes when the copy of this client's session has begun, or immediately if none is waiting. */
+    CompletableFuture<Void> turnOf(Channel channel) {
+        return waiting.getOrDefault(channel, CompletableFuture.completedFuture(null));
+    }
+
+    private void copyMore() {
+        while (!waiting.isEmpty() && copySlots.tryAcquire()) {
+            Optional<Channel> next = waiting.keySet().stream().findAny();
+            CompletableFuture<Void> turn = next.map(waiting::remove).orElse(null);
+            Heartbeat last = turn == null ? null : heartbeats.get(next.get());
+            if (last == null) {
+                copySlots.release();
+            } else {
+                copy(last.client(), last.request()).thenRun(this::restAfterCopy);
+            }
+            if (turn != null) {
+                turn.complete(null);
+            }
+        }
+    }
+
+    /** Leaves the master's CPU to the sends while they are backed up: a millisecond for each. */
+    private void restAfterCopy() {
+        CompletableFuture.delayedExecutor(Math.min(MAX_REST_MS, relay.waitingSends()), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    copySlots.release();
+                    copyMore();
+                });
     }
 
     private void remember(Heartbeat heartbeat) {
@@ -55,8 +97,8 @@ final class ClientSessions {
         }
     }
 
-    private void copy(ChannelHandlerContext client, RemotingCommand request) {
+    private CompletableFuture<Optional<RemotingCommand>> copy(ChannelHandlerContext client, RemotingCommand request) {
         client.channel().attr(COPIED).set(true);
-        relay.forward(RequestKind.SESSION, client, request);
+        return relay.forward(RequestKind.SESSION, client, request);
     }
 }

@@ -103,6 +103,10 @@ final class Relay {
         return entry.result();
     }
 
+    int waitingSends() {
+        return MAX_SENDS - sendSlots.availablePermits();
+    }
+
     boolean isIdle() {
         return sendSlots.availablePermits() + otherSlots.availablePermits() == MAX_SENDS + MAX_OTHERS;
     }

@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
+import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -183,6 +186,37 @@ class RequestRouterTest extends RoutingFixture {
         forwarding.beginSwitchover();
         forwarding.onRoleChange();
         assertSame(arrive(request(RequestCode.ACK_MESSAGE)), next(forwarded).request(), "no stale heartbeat");
+    }
+
+    @Test
+    void aCrowdsSessionsAreCopiedAFewAtATimeAndEachPollFollowsItsSession() throws Exception {
+        List<ChannelHandlerContext> crowd =
+                Stream.generate(this::newClient).limit(30).toList();
+        for (ChannelHandlerContext member : crowd) {
+            router.before(RequestKind.SESSION, this).processRequest(member, request(RequestCode.HEART_BEAT));
+        }
+        closedToConsumers = true;
+        forwarding.beginSwitchover();
+        follow(true);
+        forwarding.onRoleChange();
+        for (ChannelHandlerContext member : crowd) {
+            router.before(RequestKind.PULL, this).processRequest(member, longPull());
+        }
+        arrive(request(RequestCode.SEND_MESSAGE_V2));
+
+        List<Forwarded> beforeTheSend = new ArrayList<>();
+        for (Forwarded sent = next(forwarded);
+                sent.request().getCode() != RequestCode.SEND_MESSAGE_V2;
+                sent = next(forwarded)) {
+            beforeTheSend.add(sent);
+        }
+        assertEquals(2 * ClientSessions.MAX_CONCURRENT_COPIES, beforeTheSend.size());
+
+        beforeTheSend.forEach(sent -> sent.respond(ResponseCode.SUCCESS));
+        for (int left = 2 * crowd.size() - beforeTheSend.size(); left > 0; left--) {
+            next(forwarded).respond(ResponseCode.SUCCESS);
+        }
+        await().until(() -> responses.size() == crowd.size());
     }
 
     @Test

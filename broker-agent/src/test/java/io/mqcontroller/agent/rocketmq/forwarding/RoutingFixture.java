@@ -42,13 +42,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
     final ClientForwarding forwarding = new ClientForwarding(this, writes::mayBegin, this, RELAY_MS, nowMs::get);
     final RequestRouter router = forwarding.router(writes);
-    final ChannelHandlerContext client = new EmbeddedChannel(new ChannelInboundHandlerAdapter()) {
-        @Override
-        public ChannelFuture writeAndFlush(Object response) {
-            responses.add((RemotingCommand) response);
-            return newSucceededFuture();
-        }
-    }.pipeline().firstContext();
+    final ChannelHandlerContext client = newClient();
 
     volatile Optional<FollowedMaster> followed = Optional.empty();
     volatile Optional<String> listedMaster = Optional.empty();
@@ -60,6 +54,16 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
         void respond(int code) {
             response.complete(RemotingCommand.createResponseCommand(code, null));
         }
+    }
+
+    final ChannelHandlerContext newClient() {
+        return new EmbeddedChannel(new ChannelInboundHandlerAdapter()) {
+            @Override
+            public ChannelFuture writeAndFlush(Object response) {
+                responses.add((RemotingCommand) response);
+                return newSucceededFuture();
+            }
+        }.pipeline().firstContext();
     }
 
     void follow(boolean responds) {

@@ -5,7 +5,6 @@ import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.Arrays;
-import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.logfile.MappedFile;
 
@@ -15,9 +14,6 @@ import org.apache.rocketmq.store.logfile.MappedFile;
  * master has there.
  */
 public final class LogEraser {
-    /** Nothing is looked for behind so many zeros: all of a file, a gibibyte, would be read whenever a slave connects. */
-    private static final int MAX_GAP_BYTES = 32 << 20;
-
     /** Where an entry of a queue has the size of its message. */
     private static final int SIZE_IN_ENTRY = Long.BYTES;
 
@@ -26,16 +22,7 @@ public final class LogEraser {
 
     private LogEraser() {}
 
-    /** Erases durably. Nothing may be written meanwhile. */
-    public static void eraseBehindLog(DefaultMessageStore store) throws IOException {
-        // Files behind this one are deleted by a cut, and by a start.
-        MappedFile last = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
-        if (last != null) {
-            eraseBehind(last, MAX_GAP_BYTES);
-        }
-    }
-
-    /** The same for the files of a queue. They are opened only if an entry follows its end, for there may be very many queues. */
+    /** Erases durably, while nothing is written. The files are opened only if an entry follows its end, for there may be very many queues. */
     public static void eraseBehindQueue(MappedFileQueue queue) throws IOException {
         MappedFile last = queue.getLastMappedFile();
         if (last != null
@@ -53,7 +40,13 @@ public final class LogEraser {
         }
     }
 
-    private static void eraseBehind(MappedFile last, int maxGapBytes) throws IOException {
+    static boolean hasDataBehind(MappedFile last, int maxGapBytes) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(last.getFileName(), "r")) {
+            return writtenUntil(file, last.getWrotePosition(), maxGapBytes) > last.getWrotePosition();
+        }
+    }
+
+    static void eraseBehind(MappedFile last, int maxGapBytes) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(last.getFileName(), "rw")) {
             long end = last.getWrotePosition();
             long writtenUntil = writtenUntil(file, end, maxGapBytes);

@@ -73,7 +73,7 @@ public final class LogPreloader implements AutoCloseable {
     }
 
     /** Backwards: touching a page of the kernel's read-ahead makes that continue, and it would always stay in front. */
-    private static void load(MappedByteBuffer pages, int from, int until) {
+    static void load(MappedByteBuffer pages, int from, int until) {
         for (int to = until; to > from; ) {
             int begin = Math.max(from, (to - 1) / REQUEST_BYTES * REQUEST_BYTES);
             pages.slice(begin, to - begin).load();

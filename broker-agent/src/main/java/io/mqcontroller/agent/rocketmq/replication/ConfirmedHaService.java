@@ -11,6 +11,7 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogPreloader;
+import io.mqcontroller.agent.rocketmq.log.LogResidue;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
@@ -68,6 +69,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
             () -> getDefaultMessageStore().getCommitLog().getMappedFileQueue().getLastMappedFile());
     private EpochFile epochs;
     private SlaveLogPreparation preparation;
+    private LogResidue residue;
 
     /**
      * @param progressed called when a slave has caught up or has gone; must not block
@@ -98,6 +100,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         epochs.initCacheFromFile();
         StoreInternals.replaceEpochFile(this, epochs);
         preparation = new SlaveLogPreparation(store, epochs, replicaLogs);
+        residue = new LogResidue(store);
     }
 
     /** The store calls this after it has started its dispatcher. */
@@ -106,6 +109,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         DispatcherLoop.takeOver(getDefaultMessageStore());
         ReplicatedQueues.of(getDefaultMessageStore()).start();
         TornTailRepair.of(getDefaultMessageStore()).run(savedRanges());
+        residue.search();
         if (getDefaultMessageStore().isSyncDiskFlush()) {
             preloader.start();
         }
@@ -126,6 +130,10 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** The listener runs after each truncation, before the log grows again. */
     public void afterTruncation(Runnable listener) {
         truncationListener = listener;
+    }
+
+    LogResidue residue() {
+        return residue;
     }
 
     void onTruncated() {

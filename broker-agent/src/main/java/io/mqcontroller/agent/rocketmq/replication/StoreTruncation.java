@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.compat.DroppedFiles;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogEraser;
+import io.mqcontroller.agent.rocketmq.log.LogResidue;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,10 +34,12 @@ public final class StoreTruncation {
 
     private static void truncate(DefaultMessageStore store, long end) {
         try {
+            LogResidue residue = ((ConfirmedHaService) store.getHaService()).residue();
             if (end < store.getMaxPhyOffset()) {
+                residue.beforeTruncation();
                 shorten(store, end);
             }
-            LogEraser.eraseBehindLog(store);
+            residue.erase();
             if (end == 0) {
                 removeEmptyFile(store);
             }

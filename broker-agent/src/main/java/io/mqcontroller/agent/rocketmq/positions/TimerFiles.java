@@ -24,6 +24,9 @@ import org.apache.rocketmq.store.timer.TimerWheel;
  * {@link TimerQueue}. The entries that are due together form a chain, whose newest link is in a slot of the wheel.
  */
 final class TimerFiles {
+    private static final int BLOCK_ENTRIES = 1_024;
+    private static final int ENTRY_WORDS = TimerLog.UNIT_SIZE / Integer.BYTES;
+
     private final TimerMessageStore timer;
     private final TimerLog log;
     private final MappedFileQueue files;
@@ -58,10 +61,12 @@ final class TimerFiles {
         return System.currentTimeMillis() - (long) wheel.slotsTotal * wheel.precisionMs;
     }
 
-    /** The entry at this offset, or after the padding there; empty at the end of the log, and where it is corrupt. */
-    Optional<Entry> from(long offset) {
+    /** Some entries from this offset on, or from after the padding there; none at the end of the log, and where it is corrupt. */
+    List<Entry> from(long offset) {
         long inFile = offset % files.getMappedFileSize();
-        return read(inFile > log.getOffsetForLastUnit() ? offset - inFile + files.getMappedFileSize() : offset);
+        return inFile > log.getOffsetForLastUnit()
+                ? from(offset - inFile + files.getMappedFileSize())
+                : read(offset, Math.min(BLOCK_ENTRIES, 1 + (log.getOffsetForLastUnit() - inFile) / TimerLog.UNIT_SIZE));
     }
 
     private Optional<Entry> before(long offset) {
@@ -72,45 +77,42 @@ final class TimerFiles {
     }
 
     private Optional<Entry> read(long offset) {
-        SelectMappedBufferResult mapped =
-                offset >= begin() && offset + TimerLog.UNIT_SIZE <= end() ? log.getTimerMessage(offset) : null;
+        return read(offset, 1).stream().findFirst();
+    }
+
+    /** Copies the entries as one block, because each access to a mapped file is slow until the JIT compiler has optimized it. */
+    private List<Entry> read(long offset, long maxCount) {
+        long count = Math.min(maxCount, (end() - offset) / TimerLog.UNIT_SIZE);
+        SelectMappedBufferResult mapped = offset >= begin() && count > 0 ? log.getTimerMessage(offset) : null;
         if (mapped == null) {
-            return Optional.empty();
+            return List.of();
         }
+        int[] words = new int[(int) count * ENTRY_WORDS];
         try {
-            ByteBuffer bytes = mapped.getByteBuffer();
-            if (bytes.getInt() != TimerLog.UNIT_SIZE) {
-                return Optional.empty();
-            }
-            return Optional.of(new Entry(
-                    offset,
-                    bytes.getLong(),
-                    bytes.getInt(),
-                    bytes.getLong() + bytes.getInt(),
-                    bytes.getLong(),
-                    bytes.getInt()));
+            mapped.getByteBuffer().asIntBuffer().get(words);
         } finally {
             mapped.release();
         }
+        List<Entry> entries = new ArrayList<>();
+        for (int at = 0; at < words.length && words[at] == TimerLog.UNIT_SIZE; at += ENTRY_WORDS) {
+            entries.add(new Entry(
+                    offset + (long) at * Integer.BYTES,
+                    longAt(words, at + 1),
+                    words[at + 3],
+                    longAt(words, at + 4) + words[at + 6],
+                    longAt(words, at + 7),
+                    words[at + 9]));
+        }
+        return entries;
     }
 
-    void clearWheel() {
-        for (long index = 0; index < 2L * wheel.slotsTotal; index++) {
-            if (wheel.getRawSlot(index * wheel.precisionMs).timeMs > 0) {
-                clearSlot(index * wheel.precisionMs);
-            }
-        }
+    private static long longAt(int[] words, int index) {
+        return (long) words[index] << Integer.SIZE | Integer.toUnsignedLong(words[index + 1]);
     }
 
     /** RocketMQ treats a slot as empty if it holds the time of another turn of the wheel. */
-    private void clearSlot(long timeMs) {
+    void clearSlot(long timeMs) {
         wheel.putSlot((long) wheel.getSlotIndex(timeMs) * wheel.precisionMs, -1, -1, 0, 0);
-    }
-
-    /** Whether the entry leads to all entries that are in its slot so far. */
-    boolean continuesChain(Entry entry) {
-        long newest = wheel.getSlot(entry.dueMs()).lastPos;
-        return newest < 0 ? entry.previous() < begin() : entry.previous() == newest;
     }
 
     /** Appends an entry as RocketMQ does, but for a given slot. Only the thread that schedules may call this. */
@@ -134,7 +136,9 @@ final class TimerFiles {
         if (offset < 0) {
             throw new IllegalStateException("the timer log cannot be written; store.log has the cause");
         }
-        link(new Entry(offset, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy()));
+        put(linked(
+                wheel.getSlot(slotMs),
+                new Entry(offset, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy())));
         timer.addMetric(stored, recalls ? -1 : 1);
     }
 
@@ -152,10 +156,14 @@ final class TimerFiles {
         return rolls;
     }
 
-    void link(Entry entry) {
-        Slot slot = wheel.getSlot(entry.dueMs());
+    /** The slot with this entry as its newest. */
+    Slot linked(Slot slot, Entry entry) {
         long oldest = slot.firstPos < 0 ? entry.offset() : slot.firstPos;
-        wheel.putSlot(entry.dueMs(), oldest, entry.offset(), slot.num + weightOf(entry), slot.magic);
+        return new Slot(entry.dueMs(), oldest, entry.offset(), slot.num + weightOf(entry), slot.magic);
+    }
+
+    void put(Slot slot) {
+        wheel.putSlot(slot.timeMs, slot.firstPos, slot.lastPos, slot.num, slot.magic);
     }
 
     private void unlink(Entry entry) {

@@ -1,16 +1,20 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
+import org.apache.rocketmq.store.queue.ReferredIterator;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
 
 /** Reads the consume queue that lists every timed message, from which the timer's files are derived. */
 record TimerQueue(MessageStore store) {
     static final long NO_ENTRY = -1;
+
+    private static final int BLOCK_ENTRIES = 1_024;
 
     long begin() {
         return queue().map(ConsumeQueueInterface::getMinOffsetInQueue).orElse(0L);
@@ -23,6 +27,25 @@ record TimerQueue(MessageStore store) {
     /** The offset of this entry's message in the commit log, or {@link #NO_ENTRY}. */
     long logOffsetAt(long position) {
         return entryAt(position).map(CqUnit::getPos).orElse(NO_ENTRY);
+    }
+
+    /** The same for some entries from this position on; at least for that one. */
+    long[] logOffsetsFrom(long position) {
+        ReferredIterator<CqUnit> entries =
+                queueWith(position).map(queue -> queue.iterateFrom(position)).orElse(null);
+        if (entries == null) {
+            return new long[] {NO_ENTRY};
+        }
+        try {
+            LongStream.Builder offsets = LongStream.builder();
+            int count = 0;
+            for (; count < BLOCK_ENTRIES && entries.hasNext(); count++) {
+                offsets.add(entries.next().getPos());
+            }
+            return count == 0 ? new long[] {NO_ENTRY} : offsets.build().toArray();
+        } finally {
+            entries.release();
+        }
     }
 
     /** Reads the message from the commit log; empty if it has expired. */
@@ -45,9 +68,12 @@ record TimerQueue(MessageStore store) {
     }
 
     private Optional<CqUnit> entryAt(long position) {
+        return queueWith(position).map(queue -> queue.get(position));
+    }
+
+    private Optional<ConsumeQueueInterface> queueWith(long position) {
         return queue().filter(
-                        queue -> position >= queue.getMinOffsetInQueue() && position < queue.getMaxOffsetInQueue())
-                .map(queue -> queue.get(position));
+                        queue -> position >= queue.getMinOffsetInQueue() && position < queue.getMaxOffsetInQueue());
     }
 
     /** A repair can replace the queue. */

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
-import java.util.Optional;
+import java.util.List;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.timer.TimerLog;
@@ -27,13 +27,22 @@ final class TimerRecovery {
     private final long expiredBefore;
     private final long deliveredBeforeMs;
 
+    private final WheelDraft wheel;
+    private final long verifiedFrom;
     private long position;
+
+    /** The commit log offsets of the queue's entries from {@link #blockPosition} on. */
+    private long[] block = new long[0];
+
+    private long blockPosition;
 
     TimerRecovery(TimerMessageStore timer, TimerQueue queue, TimerFiles files) {
         this.timer = timer;
         this.queue = queue;
         this.files = files;
         slots = TimerSlots.of(timer);
+        wheel = new WheelDraft(files, timer.getTimerWheel());
+        verifiedFrom = files.end() - VERIFIED_TAIL_BYTES;
         position = queue.begin();
         queueEnd = queue.end();
         lastLogOffset = queue.logOffsetAt(queueEnd - 1);
@@ -43,18 +52,37 @@ final class TimerRecovery {
 
     /** Returns the position in the queue from which messages must be scheduled. */
     long run() {
-        files.clearWheel();
-        long end = files.begin();
-        for (Optional<Entry> next = files.from(end); next.isPresent() && accept(next.get()); next = files.from(end)) {
-            files.link(next.get());
-            end = next.get().offset() + TimerLog.UNIT_SIZE;
-        }
+        long end = linkAccepted();
+        wheel.replaceWheel();
         if (end < files.end()) {
             LOG.warn(
                     "agent: the timer log diverges from its queue at position {}, and is rebuilt from there", position);
         }
         files.truncate(end);
         return position;
+    }
+
+    /** Returns where the accepted entries end. */
+    private long linkAccepted() {
+        long end = files.begin();
+        for (List<Entry> entries = files.from(end); !entries.isEmpty(); entries = files.from(end)) {
+            for (Entry entry : entries) {
+                if (!accept(entry)) {
+                    return end;
+                }
+                wheel.link(entry);
+                end = entry.offset() + TimerLog.UNIT_SIZE;
+            }
+        }
+        return end;
+    }
+
+    private long logOffsetAtPosition() {
+        if (position - blockPosition >= block.length) {
+            block = queue.logOffsetsFrom(position);
+            blockPosition = position;
+        }
+        return block[(int) (position - blockPosition)];
     }
 
     private boolean accept(Entry entry) {
@@ -64,13 +92,13 @@ final class TimerRecovery {
         boolean pending = entry.dueMs() >= deliveredBeforeMs;
         if (entry.logOffset() > lastLogOffset
                 || !skipDelivered(entry.logOffset())
-                || (pending && !files.continuesChain(entry))) {
+                || (pending && !wheel.continuesChain(entry))) {
             return false;
         }
-        if (queue.logOffsetAt(position) != entry.logOffset()) {
+        if (logOffsetAtPosition() != entry.logOffset()) {
             return !pending;
         }
-        if (files.end() - entry.offset() <= VERIFIED_TAIL_BYTES
+        if (entry.offset() >= verifiedFrom
                 && queue.read(position)
                         .filter(message -> describes(entry, message))
                         .isEmpty()) {
@@ -82,7 +110,7 @@ final class TimerRecovery {
 
     /** Returns false at a pending message. A master delivers an overdue message without an entry. */
     private boolean skipDelivered(long untilLogOffset) {
-        while (position < queueEnd && queue.logOffsetAt(position) < untilLogOffset) {
+        while (position < queueEnd && logOffsetAtPosition() < untilLogOffset) {
             if (queue.read(position)
                     .filter(message -> slots.slotOf(message) >= deliveredBeforeMs)
                     .isPresent()) {

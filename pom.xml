@@ -156,6 +156,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial</arg>
               <arg>-Werror</arg>
+              <!-- By default the JVM links each concatenation at its first use, which is often during a failover. -->
+              <arg>-XDstringConcat=inline</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>${error.prone}</arg>

@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +85,7 @@ final class AgentAssembly {
     private final ScheduledExecutorService housekeeping =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-small-files"));
 
+    private final Executor releaser = Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-held-writes"));
     private final ServicePositions positions;
     private final MasterServices services;
     private final VirtualIp virtualIp;
@@ -147,7 +149,7 @@ final class AgentAssembly {
         held = new HeldWrites(
                 () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-held-writes")));
+                releaser);
         replication.afterTruncation(positions::onTruncation);
         replication.learnMembersFrom(() -> Optional.ofNullable(status())
                 .map(AgentStatus::confirmed)
@@ -392,6 +394,11 @@ final class AgentAssembly {
         BrokerAgent.daemons("mqagent-warm-up")
                 .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
                 .start();
+        // A thread's first write allocates and clears a buffer for the largest message.
+        releaser.execute(() -> broker.getMessageStore()
+                .getCommitLog()
+                .getPutMessageThreadLocal()
+                .get());
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
         startDatingFiles();
         if (config.companion()) {

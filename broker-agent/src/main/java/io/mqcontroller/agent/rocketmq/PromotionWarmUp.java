@@ -19,6 +19,7 @@ record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLo
             ownLog.leads();
             client.getAllDelayOffset(ownAddress);
             ownLog.epochs();
+            SendWarmUp.run();
         } catch (Exception e) {
             new BrokerLog().info("the warm-up ended early, so the first promotion may be slower: " + e);
         }

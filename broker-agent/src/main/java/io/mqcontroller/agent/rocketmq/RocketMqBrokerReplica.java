@@ -163,7 +163,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             if (slave.getSlaveId() > 0
                     && slave.getCurrentState() == HAConnectionState.TRANSFER
                     && !damageReports.isDamaged(slave.getSlaveId())
-                    && !waitsForQueues(slave.getSlaveId())
+                    && !waitsForQueues(slave)
                     && !waitsForTables(slave)) {
                 long acked = slave.getSlaveAckOffset();
                 slaves.add(new SlaveProgress(
@@ -180,8 +180,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     /** A slave joins the SyncStateSet only after it has compared its queues: an unfit member is elected if there is no other. */
-    private boolean waitsForQueues(long slaveId) {
-        return queues.isComparing(slaveId) && !replication.getSyncStateSet().contains(slaveId);
+    private boolean waitsForQueues(AutoSwitchHAConnection slave) {
+        return queues.isComparing(slave.getSlaveId(), slave)
+                && !replication.getSyncStateSet().contains(slave.getSlaveId());
     }
 
     private boolean waitsForTables(AutoSwitchHAConnection slave) {

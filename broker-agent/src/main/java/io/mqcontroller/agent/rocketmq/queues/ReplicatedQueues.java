@@ -182,8 +182,8 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
     }
 
     /** Whether a slave has not found its queues equal to this master's. False for a slave that does not compare queues. */
-    public boolean isComparing(long slaveId) {
-        return slaves.isComparing(slaveId);
+    public boolean isComparing(long slaveId, Object connection) {
+        return slaves.isComparing(slaveId, connection);
     }
 
     /**

@@ -21,9 +21,12 @@ final class SlaveComparisons {
     private final LongSupplier nanoTime;
     private final AtomicLong mark;
     private final Map<Long, Report> reports = new ConcurrentHashMap<>();
+    private final Map<Long, Link> links = new ConcurrentHashMap<>();
     private volatile long firstValid;
 
     private record Report(long mark, long atNanos) {}
+
+    private record Link(Object connection, long sinceNanos) {}
 
     /** @param firstMark positive, and random: a slave may still report a mark of this broker's previous process */
     SlaveComparisons(long firstMark, LongSupplier nanoTime) {
@@ -50,10 +53,20 @@ final class SlaveComparisons {
         reports.put(slaveId, new Report(compared, nanoTime.getAsLong()));
     }
 
-    /** Whether a slave compares queues, and has not found them equal. */
-    boolean isComparing(long slaveId) {
+    /**
+     * Whether a slave compares queues, and has not found them equal. The rebuild of a long queue keeps a slave silent, so its report holds
+     * for as long as the same process replicates.
+     *
+     * @param connection identifies the slave's replication connection
+     */
+    boolean isComparing(long slaveId, Object connection) {
+        Link link = links.compute(
+                slaveId,
+                (id, known) -> known != null && known.connection() == connection
+                        ? known
+                        : new Link(connection, nanoTime.getAsLong()));
         Report report = reports.get(slaveId);
-        return isRecent(report) && !isValid(report);
+        return report != null && !isValid(report) && (isRecent(report) || report.atNanos() - link.sinceNanos() >= 0);
     }
 
     /** Whether one of these slaves counts as equal only by a comparison from before this mark. */

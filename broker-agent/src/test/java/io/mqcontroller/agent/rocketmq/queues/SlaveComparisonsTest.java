@@ -7,12 +7,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SlaveComparisonsTest {
+    private final Object connection = new Object();
     private long nowNanos;
     private final SlaveComparisons slaves = new SlaveComparisons(1_000, () -> nowNanos);
 
     @Test
     void aSlaveThatNeverAsksDelaysNothing() {
-        assertFalse(slaves.isComparing(2));
+        assertFalse(slaves.isComparing(2, connection));
         assertFalse(slaves.anyLags(Set.of(2L), slaves.nextMark()));
     }
 
@@ -22,17 +23,27 @@ class SlaveComparisonsTest {
         slaves.invalidate();
         for (long mark : new long[] {SlaveComparisons.NO_MARK, earlier, slaves.mark() + 1}) {
             slaves.onReport(2, mark);
-            assertTrue(slaves.isComparing(2), "mark " + mark);
+            assertTrue(slaves.isComparing(2, connection), "mark " + mark);
         }
         slaves.onReport(2, slaves.mark());
-        assertFalse(slaves.isComparing(2));
+        assertFalse(slaves.isComparing(2, connection));
     }
 
     @Test
     void aSlaveThatWasDowngradedMayJoinAfterItsSilence() {
         slaves.onReport(2, SlaveComparisons.NO_MARK);
         nowNanos += SlaveComparisons.SILENCE_NANOS;
-        assertFalse(slaves.isComparing(2));
+        assertFalse(slaves.isComparing(2, connection));
+    }
+
+    @Test
+    void aSlaveInALongRebuildStaysOutWhileItsConnectionLasts() {
+        assertFalse(slaves.isComparing(2, connection));
+        slaves.onReport(2, SlaveComparisons.NO_MARK);
+        nowNanos += 10 * SlaveComparisons.SILENCE_NANOS;
+
+        assertTrue(slaves.isComparing(2, connection));
+        assertFalse(slaves.isComparing(2, new Object()));
     }
 
     @Test

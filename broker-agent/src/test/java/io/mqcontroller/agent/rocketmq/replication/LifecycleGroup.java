@@ -408,7 +408,7 @@ final class LifecycleGroup implements AutoCloseable {
             slave.host().copyOf(master.host());
             await(
                     () -> unfit(slave),
-                    () -> problem(slave).isEmpty() && !master.queues().isComparing(slave.id()));
+                    () -> problem(slave).isEmpty() && !master.queues().isComparing(slave.id(), slave));
             members.add(slave.id());
         }
         master.replication().setSyncStateSet(members);

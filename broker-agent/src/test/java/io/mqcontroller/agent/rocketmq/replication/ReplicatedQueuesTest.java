@@ -156,7 +156,7 @@ class ReplicatedQueuesTest {
                                 "queue 0 of topic t is a simple queue here and a batch queue on the master; the topic's queue.type or"
                                         + " the broker's storeType differs from the master's"),
                         rocksDb.queues().problem()));
-        assertTrue(group.master().queues().isComparing(rocksDb.id()));
+        assertTrue(group.master().queues().isComparing(rocksDb.id(), rocksDb));
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 final class Evictions {
     private static final int SAMPLES_PER_LIMIT = 4;
     private static final long LATE_SAMPLE_MS = 200;
+    private static final int OVERLOAD_FADES_SLOWER_BY = 8;
 
     /** Added to the time in which the controllers find hung slaves dead. A slave may wait this long for a new topic. */
     private static final long ISOLATION_MARGIN_MS = 3_000;
@@ -43,6 +44,10 @@ final class Evictions {
     private List<Long> members = List.of();
 
     private long observedMs;
+
+    /** How far even the best slaves have lagged of late. It fades within seconds. */
+    private long overloadMs;
+
     private boolean keepsMembers;
     private long isolatedSinceMs = NOT_ISOLATED;
 
@@ -99,6 +104,7 @@ final class Evictions {
         List<Long> remote = remoteMembers();
         long remoteTarget = Math.min(target, offsetsOf(remote).stream().reduce(CommitRule.NOTHING, Math::max));
         long usualLagMs = evictsStragglers() ? metadataLagOfBest(floor() - 1, members) : Long.MAX_VALUE;
+        measureOverload();
         long remoteLagMs = Math.max(usualLagMs, metadataLagOfBest(1, remote));
         watches.forEach((id, watch) -> {
             boolean isRemote = remote.contains(id);
@@ -107,8 +113,21 @@ final class Evictions {
                             watch.confirmedOffset(),
                             isRemote ? remoteTarget : target,
                             watch.metadataLagMs() - (isRemote ? remoteLagMs : usualLagMs),
+                            2 * overloadMs,
                             shared.nowMs);
         });
+    }
+
+    /** Overload, or a stall that all replicas share, ends for one slave sooner than for another. A lag of two samples is normal. */
+    private void measureOverload() {
+        long lagMs = comparable(List.copyOf(watches.keySet()))
+                .mapToLong(watch -> watch.behindMs(shared.nowMs))
+                .sorted()
+                .skip(floor() - 2L)
+                .findFirst()
+                .orElse(0);
+        long fadedMs = overloadMs - (shared.nowMs / OVERLOAD_FADES_SLOWER_BY - observedMs / OVERLOAD_FADES_SLOWER_BY);
+        overloadMs = Math.max(0, Math.min(limitMs, Math.max(fadedMs, lagMs - 2 * limitMs / SAMPLES_PER_LIMIT)));
     }
 
     /** The lag that this many of the slaves do not exceed. */

@@ -13,6 +13,7 @@ final class Straggling {
     private long lackedOffset = CommitRule.NOTHING;
     private long lackedSinceMs;
     private long metadataLagMs;
+    private long graceMs;
     private long measuredSinceMs = SharedState.NEVER;
     private int evictions;
     private long readmissionMs = SharedState.NEVER;
@@ -24,9 +25,11 @@ final class Straggling {
     /**
      * @param target what enough other members have confirmed
      * @param metadataLagMs how much longer than enough other members it has lacked a change that a client waits for
+     * @param graceMs is added to the limit
      */
-    void observe(long confirmed, long target, long metadataLagMs, long nowMs) {
+    void observe(long confirmed, long target, long metadataLagMs, long graceMs, long nowMs) {
         this.metadataLagMs = metadataLagMs;
+        this.graceMs = graceMs;
         if (confirmed >= target) {
             lackedOffset = CommitRule.NOTHING;
         } else if (confirmed >= lackedOffset) {
@@ -48,8 +51,9 @@ final class Straggling {
     }
 
     boolean isOverdue(long nowMs) {
-        return (lags() && nowMs - lackedSinceMs >= limitMs)
-                || (metadataLagMs > 0 && metadataLagMs >= limitMs && nowMs - limitMs >= measuredSinceMs);
+        long allowedMs = limitMs + graceMs;
+        return (lags() && nowMs - lackedSinceMs >= allowedMs)
+                || (metadataLagMs > 0 && metadataLagMs >= allowedMs && nowMs - limitMs >= measuredSinceMs);
     }
 
     /** A repeated request for the same eviction counts once. */

@@ -78,6 +78,21 @@ class EvictionsTest {
     }
 
     @Test
+    void aSlaveThatRecoversLaterFromACommonStallStays() {
+        write(900);
+        assertEquals(ids(1, 2, 3), write(800, 2));
+
+        write(4_000, 2, 3);
+        assertEquals(ids(1, 2), write(500, 2), "the overload is over");
+    }
+
+    @Test
+    void aSlaveThatHangsDuringOverloadLeavesWithinThreeTimesTheLimit() {
+        write(900);
+        assertEquals(ids(1, 2), write(1_300, 2));
+    }
+
+    @Test
     void aPauseOfTheMasterIsNotBlamedOnASlave() {
         write(50, 2);
         assertFalse(agent.after(900).asks(AlterSyncStateSet.class));

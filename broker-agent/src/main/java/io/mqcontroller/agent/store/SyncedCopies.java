@@ -3,6 +3,7 @@ package io.mqcontroller.agent.store;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -32,8 +33,16 @@ public final class SyncedCopies {
         for (Map.Entry<Path, SmallFile> entry : files.entrySet()) {
             Path file = entry.getKey();
             // A file that is not intact is being written now, and the next call copies it.
-            if (Files.isRegularFile(file) && !Files.getLastModifiedTime(file).equals(copied.get(file))) {
-                copy(file, entry.getValue());
+            try {
+                if (Files.isRegularFile(file)
+                        && !Files.getLastModifiedTime(file).equals(copied.get(file))) {
+                    copy(file, entry.getValue());
+                }
+            } catch (NoSuchFileException e) {
+                // RocketMQ 5.5 moves the file away before it writes the next one.
+                if (!file.toString().equals(e.getFile())) {
+                    throw e;
+                }
             }
         }
     }

@@ -43,9 +43,9 @@ final class ReplaceReplicaCommand extends SessionCommand {
             names = "--wait",
             paramLabel = "TIME",
             arity = "0..1",
-            fallbackValue = "1h",
+            fallbackValue = "24h",
             converter = Session.TimeConverter.class,
-            description = "Wait up to TIME until the removal is possible, and show progress. Default TIME: 1h.")
+            description = "Wait up to TIME until the removal is possible, and show progress. Default TIME: 24h.")
     private Duration atMost = Duration.ZERO;
 
     @Option(names = "--dry-run", description = "Check whether the removal is possible now, and change nothing.")

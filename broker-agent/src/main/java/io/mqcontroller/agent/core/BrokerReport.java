@@ -31,17 +31,4 @@ public record BrokerReport(
         Objects.requireNonNull(unfit, "unfit");
         slaves = List.copyOf(slaves);
     }
-
-    /** The report of a broker whose role switches have no backlog. */
-    public BrokerReport(
-            int lastEpoch,
-            long maxOffset,
-            long confirmOffset,
-            long epochStartOffset,
-            AckRule wantedAckRule,
-            int minInSyncReplicas,
-            String unfit,
-            List<SlaveProgress> slaves) {
-        this(lastEpoch, maxOffset, confirmOffset, epochStartOffset, wantedAckRule, minInSyncReplicas, unfit, slaves, 0);
-    }
 }

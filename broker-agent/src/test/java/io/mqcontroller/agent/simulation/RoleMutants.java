@@ -124,7 +124,8 @@ final class RoleMutants {
                 rule,
                 report.minInSyncReplicas(),
                 report.unfit(),
-                slaves);
+                slaves,
+                report.switchProgress());
     }
 
     /** The broker is not fenced when its role is given away. */

@@ -373,7 +373,8 @@ final class SimBroker extends SimProcess implements Broker {
                 wantedRule,
                 simulation.mutant().reportedMinimum(simulation.plan().minInSyncReplicas()),
                 unfit,
-                isMaster() ? replication.progress() : List.of());
+                isMaster() ? replication.progress() : List.of(),
+                0);
     }
 
     /** As its agent tells the leader. No client consumes anything, so all that has not expired is backlog. */

@@ -19,8 +19,6 @@ public final class ComparisonPlan {
     /** Older data may have left the page cache, so it is left to the pass. */
     static final long MAX_NEW_BYTES = 1L << 30;
 
-    private static final long UNKNOWN = -1;
-
     /** The pass was begun before a restart: the next one follows at once. */
     private static final long INTERRUPTED = Long.MIN_VALUE;
 
@@ -60,6 +58,7 @@ public final class ComparisonPlan {
     }
 
     private final Pace pace;
+    private final NewData newData = new NewData();
     private final Deque<UrgentPart> urgentParts = new ArrayDeque<>();
     private ByteRange log = ByteRange.NONE;
     private long position;
@@ -69,10 +68,7 @@ public final class ComparisonPlan {
 
     private int overtaken;
     private boolean passEnded;
-    /** The range that was compared when it was new. */
-    private long newFrom = UNKNOWN;
 
-    private long newUntil = UNKNOWN;
     private boolean namedNew;
     private long nowMs;
     private long dueMs = Long.MIN_VALUE;
@@ -111,10 +107,10 @@ public final class ComparisonPlan {
     public Optional<ByteRange> next(long nowMs, ByteRange common) {
         this.nowMs = nowMs;
         log = common;
-        followEnd();
+        newData.follow(log, MAX_NEW_BYTES);
         namedNew = hasNew() && (nowMs < dueMs || urgentParts.isEmpty());
         if (namedNew) {
-            return Optional.of(part(new ByteRange(newUntil, log.to())));
+            return Optional.of(part(newData.uncompared(log)));
         }
         if (nowMs < dueMs) {
             return Optional.empty();
@@ -132,18 +128,8 @@ public final class ComparisonPlan {
         return nextOfPass(nowMs);
     }
 
-    private void followEnd() {
-        if (newUntil < log.from() || log.to() - newUntil > MAX_NEW_BYTES) {
-            newFrom = log.to();
-            newUntil = log.to();
-        }
-        newUntil = Math.min(newUntil, log.to());
-        newFrom = Math.min(newFrom, newUntil);
-    }
-
-    /** Only whole parts count, so that a slow log causes few requests. */
     private boolean hasNew() {
-        return log.to() / pace.partBytes() > newUntil / pace.partBytes();
+        return newData.hasPart(log, pace.partBytes());
     }
 
     private Optional<ByteRange> nextOfPass(long nowMs) {
@@ -177,7 +163,7 @@ public final class ComparisonPlan {
     /** This part, which {@link #next} has named, is equal now, or will not be compared again before its turn. */
     public void done(long nowMs, ByteRange part) {
         if (namedNew) {
-            newUntil = part.to();
+            newData.onCompared(part);
             return;
         }
         UrgentPart urgent = urgentParts.peekFirst();
@@ -236,7 +222,7 @@ public final class ComparisonPlan {
             return urgent.position - urgent.whole.from();
         }
         ByteRange passed = new ByteRange(Math.min(passFrom, position), position).and(log);
-        ByteRange whenNew = new ByteRange(Math.max(0, newFrom), Math.max(0, newUntil)).and(log);
+        ByteRange whenNew = newData.compared().and(log);
         return passed.length() + whenNew.length() - passed.and(whenNew).length();
     }
 

@@ -1,0 +1,40 @@
+package io.mqcontroller.agent.core.comparison;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Follows the end of a log, and remembers the range that was compared when it was new. */
+@NullMarked
+final class NewData {
+
+    private static final long UNKNOWN = -1;
+
+    private long from = UNKNOWN;
+    private long until = UNKNOWN;
+
+    /** Begins again at the log's end after a gap of more than this, and moves back with a truncation. */
+    void follow(ByteRange log, long maxGapBytes) {
+        if (until < log.from() || log.to() - until > maxGapBytes) {
+            from = log.to();
+            until = log.to();
+        }
+        until = Math.min(until, log.to());
+        from = Math.min(from, until);
+    }
+
+    /** Only whole parts count, so that a slow log causes few requests. */
+    boolean hasPart(ByteRange log, long partBytes) {
+        return log.to() / partBytes > until / partBytes;
+    }
+
+    ByteRange uncompared(ByteRange log) {
+        return new ByteRange(until, log.to());
+    }
+
+    void onCompared(ByteRange part) {
+        until = part.to();
+    }
+
+    ByteRange compared() {
+        return new ByteRange(Math.max(0, from), Math.max(0, until));
+    }
+}

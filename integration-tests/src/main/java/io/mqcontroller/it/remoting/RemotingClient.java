@@ -2,6 +2,7 @@ package io.mqcontroller.it.remoting;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -127,11 +128,11 @@ public final class RemotingClient implements AutoCloseable {
     }
 
     /** Whether a process accepts connections at this address. */
-    public static boolean canConnect(String address) {
+    public static boolean canConnect(String address) throws IOException {
         try {
             new RemotingClient(address).close();
             return true;
-        } catch (IOException refused) {
+        } catch (ConnectException refused) {
             return false;
         }
     }

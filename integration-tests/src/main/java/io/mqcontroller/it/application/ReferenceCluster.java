@@ -42,9 +42,16 @@ public final class ReferenceCluster implements AutoCloseable {
 
     /** @param start starts the secured controllers and brokers */
     public static ReferenceCluster startSecured(TestCluster.Builder builder, Consumer<ReferenceCluster> start) {
+        return start(builder, true, start);
+    }
+
+    /** @param start starts the controllers and brokers */
+    public static ReferenceCluster start(
+            TestCluster.Builder builder, boolean secured, Consumer<ReferenceCluster> start) {
         TestCluster servers = builder.prepare();
         try {
-            ReferenceCluster cluster = new ReferenceCluster(servers, Optional.of(SecurityFiles.install(servers)));
+            ReferenceCluster cluster = new ReferenceCluster(
+                    servers, secured ? Optional.of(SecurityFiles.install(servers)) : Optional.empty());
             start.accept(cluster);
             return cluster;
         } catch (RuntimeException | AssertionError e) {

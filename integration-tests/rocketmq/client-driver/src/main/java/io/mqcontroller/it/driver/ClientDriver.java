@@ -3,6 +3,7 @@ package io.mqcontroller.it.driver;
 import io.mqcontroller.it.driver.admin.AdminCommand;
 import io.mqcontroller.it.driver.admin.TopicCommand;
 import io.mqcontroller.it.driver.application.ApplicationCommand;
+import io.mqcontroller.it.driver.crowd.CrowdCommand;
 import io.mqcontroller.it.driver.queue.QueueCommand;
 import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
@@ -31,7 +32,7 @@ public final class ClientDriver {
     private ClientDriver() {}
 
     /**
-     * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code paced}, {@code press}, {@code direct},
+     * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code paced}, {@code crowd}, {@code press}, {@code direct},
      * {@code consume}, {@code read}, {@code fill}, {@code application}, {@code queue}, {@code admin}, {@code errands};
      * then its own.
      */
@@ -55,6 +56,7 @@ public final class ClientDriver {
             case "produce" -> ProduceCommand.run(rest);
             case "produce-ordinarily" -> ProduceCommand.runOrdinarily(rest);
             case "paced" -> PacedCommand.run(rest);
+            case "crowd" -> CrowdCommand.run(rest);
             case "press" -> PressCommand.run(rest);
             case "direct" -> DirectCommand.run(rest);
             case "consume" -> ConsumeCommand.run(rest);
@@ -66,7 +68,7 @@ public final class ClientDriver {
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|produce|produce-ordinarily|paced|press|direct|consume|read|fill|application|queue|admin|errands ...");
+                        "usage: topic|produce|produce-ordinarily|paced|crowd|press|direct|consume|read|fill|application|queue|admin|errands ...");
         }
     }
 }

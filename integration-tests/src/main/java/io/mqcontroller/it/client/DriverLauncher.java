@@ -1,0 +1,46 @@
+package io.mqcontroller.it.client;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.process.ApacheCommand;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.process.Patience;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Starts commands of the client driver against one cluster.
+ *
+ * @param clientOptions the JVM options with which a client may create, write and read a topic
+ */
+@NullMarked
+public record DriverLauncher(Path folder, String nameServer, List<String> clientOptions) {
+
+    public ManagedProcess start(String command, String topic, List<String> arguments) {
+        List<String> options = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        options.addAll(clientOptions);
+        List<String> words = new ArrayList<>(List.of(command, nameServer, topic));
+        words.addAll(arguments);
+        Path home = folder.resolve("home-" + command);
+        return ManagedProcess.start(
+                command,
+                folder,
+                ApacheCommand.driver(
+                        Checkout.NEWEST_RELEASE, home, String.join(" ", options), words.toArray(new String[0])),
+                Map.of());
+    }
+
+    /** Creates a topic with four queues on each of these brokers. */
+    public void createTopic(String topic, List<Broker> brokers) {
+        List<String> queuesAndBrokers = new ArrayList<>(List.of("4"));
+        brokers.forEach(broker -> queuesAndBrokers.add(broker.address()));
+        Awaitility.await("the topic " + topic + " is created")
+                .atMost(Patience.of(120))
+                .pollInSameThread()
+                .until(() -> start("topic", topic, queuesAndBrokers).awaitExit(60) == 0);
+    }
+}

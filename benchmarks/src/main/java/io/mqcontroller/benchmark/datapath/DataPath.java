@@ -63,11 +63,7 @@ public final class DataPath implements Callable<Integer> {
             throws InterruptedException {
         try {
             options.sides().forEach(side -> groups.add(new Group(servers, stage, side, options)));
-            if (stage == Row.Stage.REPLACEMENT) {
-                new ReplacementRows(groups, sampler, options, report).run(options.rowsOf(stage));
-            } else {
-                new SteadyRows(groups, sampler, options, report).run(options.rowsOf(stage));
-            }
+            new SteadyRows(groups, sampler, options, report).run(options.rowsOf(stage));
             return true;
         } catch (IOException | RuntimeException | AssertionError e) {
             if (!exiting) {

@@ -3,7 +3,6 @@ package io.mqcontroller.benchmark.datapath;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
-import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Product;
@@ -13,7 +12,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** Runs the brokers of one side. */
 final class Group implements AutoCloseable {
@@ -103,20 +101,6 @@ final class Group implements AutoCloseable {
         Folders.delete(broker.store());
     }
 
-    void promote(Broker slave) throws IOException {
-        try (ControllerClient controller = cluster.controllers().connectToLeader()) {
-            long id = slave.id().orElseThrow();
-            await(
-                    "the slave is elected",
-                    () -> view().isMaster(id)
-                            || controller
-                                                    .elect(Broker.CLUSTER, cluster.groupName(), id, true)
-                                                    .code()
-                                            == ResponseCode.SUCCESS
-                                    && view().isMaster(id));
-        }
-    }
-
     void configure(String key, String value) throws IOException {
         for (Broker broker : replicas) {
             new BrokerAdmin(broker.address()).configure(key, value);
@@ -125,11 +109,6 @@ final class Group implements AutoCloseable {
 
     GroupView view() {
         return cluster.awaitGroup("the controller knows the group", PATIENCE_SECONDS, view -> true);
-    }
-
-    void awaitInSyncWithout(Broker broker) {
-        replicas.remove(broker);
-        awaitInSync();
     }
 
     GroupView awaitInSync() {

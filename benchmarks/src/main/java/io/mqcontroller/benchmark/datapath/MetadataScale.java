@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
 @NullMarked
 @Command(
         name = "benchmarks/metadata",
-        description = "Measures offset lag, failover and a new slave's join while ten topics change each second.")
+        description = "Measures the lag of consumer offsets on slaves while ten topics change each second.")
 public final class MetadataScale implements Callable<Integer> {
-    private static final Workload LOAD = Workload.BASE.withBodyBytes(100).withRate(5_000);
+    private static final Workload LOAD = Workload.BASE.withBodyBytes(100);
     private static final int BATCH = 1_000;
     private static final int SENDS_IN_FLIGHT = 500;
     private static final int COMMITS_PER_ROUND = 8;
@@ -49,7 +49,7 @@ public final class MetadataScale implements Callable<Integer> {
     @Option(names = "--groups", description = "Consumer groups: ${DEFAULT-VALUE}.")
     int groups = 5_000;
 
-    @Option(names = "--rounds", description = "Failovers and joins of each size: ${DEFAULT-VALUE}.")
+    @Option(names = "--rounds", description = "Rounds of eight commits at each size: ${DEFAULT-VALUE}.")
     int rounds = 3;
 
     @Option(names = "--help", usageHelp = true, description = "Prints this text.")
@@ -90,12 +90,11 @@ public final class MetadataScale implements Callable<Integer> {
             group.resize(3);
             group.awaitInSync();
             new BrokerAdmin(group.master().address()).createTopic(LOAD);
-            System.out.println(
-                    "| Topics | Queues | Groups | Changes/s | Offset lag, ms | Failover pause, ms | Join, ms | Messages/s | Load average |");
-            System.out.println("| ---: ".repeat(9) + "|");
+            System.out.println("| Topics | Queues | Groups | Changes/s | Offset lag, ms | Load average |");
+            System.out.println("| ---: ".repeat(6) + "|");
             for (int topics : new TreeSet<>(sizes)) {
                 grow(group, client, topics);
-                measure(group, client);
+                measure(group);
             }
         }
         return CommandLine.ExitCode.OK;
@@ -136,42 +135,20 @@ public final class MetadataScale implements Callable<Integer> {
                 .toList();
     }
 
-    private void measure(Group group, Client client) throws Exception {
+    private void measure(Group group) throws Exception {
         List<Long> lagMs = new ArrayList<>();
-        List<Long> pauseMs = new ArrayList<>();
-        List<Long> joinMs = new ArrayList<>();
-        List<Long> rates = new ArrayList<>();
         try (TopicChurn churn = new TopicChurn(group)) {
-            for (int round = 0; round < rounds; round++) {
-                for (int i = 0; i < COMMITS_PER_ROUND; i++) {
-                    lagMs.add(offsetLagMs(group));
-                }
-                pauseMs.add(failoverMs(group, client));
-                Report.progress("lag " + lagMs + ", pause " + pauseMs);
-                Broker added = group.add();
-                group.await("the new slave has registered", () -> added.id().isPresent());
-                try (Producer producer = new Producer(client, group.master().address(), LOAD)) {
-                    long beganNanos = System.nanoTime();
-                    producer.start();
-
-                    group.awaitInSync();
-                    joinMs.add(msSince(beganNanos));
-                    producer.stop();
-                    rates.add(1_000 * producer.acknowledged() / msSince(beganNanos));
-                }
-                Report.progress("join " + joinMs);
+            for (int i = 0; i < rounds * COMMITS_PER_ROUND; i++) {
+                lagMs.add(offsetLagMs(group));
             }
             System.out.printf(
                     Locale.ROOT,
-                    "| %,d | %,d | %,d | %.1f | %s | %s | %s | %s | %.0f |%n",
+                    "| %,d | %,d | %,d | %.1f | %s | %.0f |%n",
                     topicsMade,
                     Math.min(topicsMade, MAX_QUEUES),
                     groupsMade,
                     churn.confirmedPerSecond(),
                     spread(lagMs),
-                    spread(pauseMs),
-                    spread(joinMs),
-                    spread(rates),
                     ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         }
     }
@@ -186,26 +163,6 @@ public final class MetadataScale implements Callable<Integer> {
                     .hasOffset("group-0", LOAD.topic(), committed));
         }
         return msSince(beganNanos);
-    }
-
-    private static long failoverMs(Group group, Client client) {
-        group.awaitInSync();
-        Broker killed = group.master();
-        List<Producer> producers = group.slaves().stream()
-                .map(slave -> new Producer(client, slave.address(), LOAD))
-                .toList();
-        CompletableFuture<Long> pauseMs = new CompletableFuture<>();
-        long beganNanos = System.nanoTime();
-        killed.process().handle().destroyForcibly();
-        poll("a new master acknowledges", () -> {
-            producers.forEach(producer ->
-                    producer.sendTo(LOAD.topic()).thenApply(stored -> stored && pauseMs.complete(msSince(beganNanos))));
-            return pauseMs.isDone();
-        });
-        // Before its store is deleted, which takes seconds. The changes of topics need the new master.
-        group.awaitInSyncWithout(killed);
-        group.remove(killed);
-        return pauseMs.join();
     }
 
     private static void poll(String what, Callable<Boolean> condition) {

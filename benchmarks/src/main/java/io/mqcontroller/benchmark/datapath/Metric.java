@@ -2,15 +2,13 @@ package io.mqcontroller.benchmark.datapath;
 
 /** Names the figures of a sample. */
 enum Metric {
-    CATCH_UP("MB/s replicated"),
-    CATCH_UP_CPU("CPU s/GB"),
     THROUGHPUT("messages/s"),
     P50("p50 ms"),
     P99("p99 ms"),
     END_TO_END_P50("end-to-end p50 ms"),
     END_TO_END_P99("end-to-end p99 ms"),
     CPU("CPU µs/message"),
-    IDLE_CPU("CPU ms/s"),
+
     FAILED("failed sends"),
     EVICTIONS("evictions"),
     DRAIN("ms until dispatched everywhere"),

@@ -30,24 +30,6 @@ final class Options {
             description = "Load on each new group before its samples: ${DEFAULT-VALUE}.")
     int warmUpSeconds = 60;
 
-    @Option(
-            names = "--promotion-seconds",
-            paramLabel = "SECONDS",
-            description = "Length of a sample after a promotion: ${DEFAULT-VALUE}.")
-    double promotionSeconds = 20;
-
-    @Option(
-            names = "--backlog-mb",
-            paramLabel = "MB",
-            description = "What an empty slave has to replicate: ${DEFAULT-VALUE}.")
-    long backlogMegabytes = 5_000;
-
-    @Option(
-            names = "--backlog-body",
-            paramLabel = "BYTES",
-            description = "Size of the backlog's messages: ${DEFAULT-VALUE}.")
-    int backlogBodyBytes = 64 * 1024;
-
     @Option(names = "--queues", description = "Queues of the row many-queues: ${DEFAULT-VALUE}.")
     int queues = 10_000;
 
@@ -114,12 +96,8 @@ final class Options {
         if (sides.contains(Side.BESIDE) && beside == null) {
             return Optional.of("the side beside needs --beside FOLDER");
         }
-        if (rounds < 1
-                || seconds <= 0
-                || promotionSeconds <= 0
-                || backlogMegabytes < 1
-                || backlogBodyBytes < 1
-                || queues < 1) {
+        if (rounds < 1 || seconds <= 0 || queues < 1) {
+
             return Optional.of("rounds, sample lengths and sizes must be greater than 0");
         }
         return Optional.empty();

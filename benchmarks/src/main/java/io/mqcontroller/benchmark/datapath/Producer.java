@@ -100,15 +100,8 @@ final class Producer implements AutoCloseable {
     private void next() {
         if (stopped) {
             drained.countDown();
-            return;
-        }
-        long number = sequence.getAndIncrement();
-        if (workload.ratePerSecond() == 0) {
-            send(number, System.nanoTime());
         } else {
-            // Latency counts from the due time, so that a stall also shows in the sends that it has delayed.
-            long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(number) / workload.ratePerSecond();
-            client.schedule(() -> send(number, dueNanos), dueNanos - System.nanoTime());
+            send(sequence.getAndIncrement(), System.nanoTime());
         }
     }
 

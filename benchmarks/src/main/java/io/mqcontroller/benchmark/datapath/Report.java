@@ -14,7 +14,7 @@ final class Report {
     private final Comparison warmUp;
 
     Report(List<Side> sides) {
-        rows = new Comparison(sides, EnumSet.range(Metric.CATCH_UP, Metric.EVICTIONS));
+        rows = new Comparison(sides, EnumSet.range(Metric.THROUGHPUT, Metric.EVICTIONS));
         warmUp = new Comparison(
                 sides, Set.of(Metric.THROUGHPUT, Metric.FAILED, Metric.JIT_SHARE, Metric.CPU_WITHOUT_JIT));
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 enum Row {
     ALL_ACK(Stage.ASYNC_FLUSH, Workload.BASE),
     ALL_ACK_1(Stage.ASYNC_FLUSH, Workload.BASE.oneInFlight()),
-    IDLE(Stage.ASYNC_FLUSH, Workload.BASE),
+
     THREE_REPLICAS(Stage.ASYNC_FLUSH, Workload.BASE),
     BODY_128(Stage.ASYNC_FLUSH, Workload.BASE.withBodyBytes(128)),
     ASYNC(Stage.ASYNC_FLUSH, Workload.BASE),
@@ -22,17 +22,13 @@ enum Row {
     SYNC_FLUSH(Stage.SYNC_FLUSH, Workload.BASE),
     SYNC_FLUSH_1(Stage.SYNC_FLUSH, Workload.BASE.oneInFlight()),
     RECOMMENDED(Stage.RECOMMENDED, Workload.BASE),
-    RECOMMENDED_1(Stage.RECOMMENDED, Workload.BASE.oneInFlight()),
-    // A fixed rate leaves the same share of the machine to the replication of each side.
-    CATCH_UP(Stage.REPLACEMENT, Workload.BASE.withRate(1_000)),
-    PROMOTION(Stage.REPLACEMENT, Workload.BASE);
+    RECOMMENDED_1(Stage.RECOMMENDED, Workload.BASE.oneInFlight());
 
     /** Names the rows that share their brokers. */
     enum Stage {
         ASYNC_FLUSH,
         SYNC_FLUSH,
-        RECOMMENDED,
-        REPLACEMENT;
+        RECOMMENDED;
 
         Row firstRow() {
             return Stream.of(Row.values())

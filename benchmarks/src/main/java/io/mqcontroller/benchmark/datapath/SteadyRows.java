@@ -3,7 +3,6 @@ package io.mqcontroller.benchmark.datapath;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +40,8 @@ final class SteadyRows {
             }
         });
         for (Row row : rows) {
-            if (row == Row.IDLE) {
-                measureIdle();
-            } else {
-                groups.forEach(group -> group.resize(row.replicas()));
-                countEvictions(row.toString(), () -> measure(row));
-            }
+            groups.forEach(group -> group.resize(row.replicas()));
+            countEvictions(row.toString(), () -> measure(row));
         }
     }
 
@@ -122,26 +117,5 @@ final class SteadyRows {
                 slave.process().thaw();
             }
         });
-    }
-
-    /** Idle groups do not compete for the CPU, so all sides share one sample of twice the length. */
-    private void measureIdle() throws IOException, InterruptedException {
-        groups.forEach(Group::awaitInSync);
-        for (int round = 1; round <= options.rounds; round++) {
-            Map<Side, CpuTime> before = new EnumMap<>(Side.class);
-            long startNanos = System.nanoTime();
-            for (Group group : groups) {
-                before.put(group.side(), group.cpu());
-            }
-            Thread.sleep(Math.round(options.seconds * 2_000));
-            double elapsedMs = (System.nanoTime() - startNanos) / 1e6;
-            for (Group group : groups) {
-                CpuTime used = group.cpu().since(before.get(group.side()));
-                Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-                figures.put(Metric.IDLE_CPU, used.totalMicros() / elapsedMs);
-                figures.put(Metric.JIT_SHARE, 100.0 * used.jitMicros() / used.totalMicros());
-                report.add(Row.IDLE, round, group.side(), figures);
-            }
-        }
     }
 }

@@ -9,7 +9,8 @@ enum ComparedEvent {
     SLAVE_KILLED("a slave is killed"),
     SWITCHOVER("switchover"),
     MASTER_STOPPED("the master stops gracefully"),
-    MASTER_KILLED("the master is killed");
+    MASTER_KILLED("the master is killed"),
+    MASTER_HANGS("the master hangs");
 
     final String title;
 

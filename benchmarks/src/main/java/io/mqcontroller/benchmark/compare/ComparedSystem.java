@@ -2,7 +2,7 @@ package io.mqcontroller.benchmark.compare;
 
 import java.util.Locale;
 
-/** Names the columns of the table. */
+/** Names the systems that are compared. */
 enum ComparedSystem {
     OURS("mqcontroller with the agent"),
     APACHE("Apache's controller"),

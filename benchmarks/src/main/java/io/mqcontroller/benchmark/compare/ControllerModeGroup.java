@@ -4,6 +4,7 @@ import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
+import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Adapts a group in controller mode, under our controllers or Apache's. */
 record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
@@ -37,6 +39,11 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     }
 
     @Override
+    public Optional<GroupView> view() {
+        return cluster.servers().group();
+    }
+
+    @Override
     public void prepare() {
         if (isOurs()) {
             // Loading mqctl takes seconds of CPU time, which would count against the first switchover.
@@ -47,16 +54,16 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     @Override
     public Broker awaitHealthy() {
         if (!isOurs()) {
-            restartStuckSlaves();
+            restartStuckSlavesUntil(brokers().size());
         }
         return cluster.servers()
                 .broker(cluster.servers().awaitAllInSync().master().orElseThrow());
     }
 
     /** An unmodified slave that registers before its new master does can keep replicating from the former master, and never rejoin. */
-    private void restartStuckSlaves() {
+    private void restartStuckSlavesUntil(int members) {
         Map<Long, Long> outsideSinceNanos = new HashMap<>();
-        cluster.servers().awaitGroup("every slave has rejoined", 120, view -> {
+        cluster.servers().awaitGroup("the SyncStateSet has " + members + " members", 180, view -> {
             List<Long> outside =
                     view.outOfSync().stream().filter(view.alive()::contains).toList();
             outsideSinceNanos.keySet().retainAll(outside);
@@ -70,7 +77,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
                     outsideSinceNanos.remove(id);
                 }
             }
-            return view.outOfSync().isEmpty();
+            return view.inSync().size() >= members;
         });
     }
 
@@ -81,6 +88,9 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     @Override
     public void awaitContinuesWithout(Broker broker) {
         cluster.awaitContinuesWithout(broker);
+        if (!isOurs()) {
+            restartStuckSlavesUntil(brokers().size() - 1);
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sums up what the producer and the consumer saw during a period.
@@ -17,12 +18,12 @@ import java.util.stream.Collectors;
 record Disruption(long pauseMs, long delayMs, Map<String, Long> failures) {
     private static final int OUTCOME_LENGTH = 90;
 
-    /** Counts the sends that ended after this time, which includes those that were in flight then. */
-    static Disruption since(long wallMs, List<Send> sends, Receptions received) {
+    /** Counts the sends that ended after this time, which includes those that were in flight then. Of the crowd, only failures count. */
+    static Disruption since(long wallMs, List<Send> sends, Receptions received, List<Send> crowd) {
         return new Disruption(
                 Send.longestSilenceMs(sends, wallMs),
                 received.longestDelayMs(sends, wallMs),
-                sends.stream()
+                Stream.concat(sends.stream(), crowd.stream())
                         .filter(send -> send.endMs() >= wallMs && !send.isAcknowledged())
                         .map(send -> send.detail()
                                 .substring(

@@ -4,6 +4,7 @@ import io.mqcontroller.benchmark.datapath.BrokerAdmin;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.NameServer;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.Placement;
@@ -79,6 +80,11 @@ final class DledgerGroup implements ReplicaGroup {
     @Override
     public List<String> clientOptions() {
         return List.of();
+    }
+
+    @Override
+    public Optional<GroupView> view() {
+        return Optional.empty();
     }
 
     @Override

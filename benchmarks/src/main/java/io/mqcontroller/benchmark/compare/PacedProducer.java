@@ -6,13 +6,8 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
-import io.mqcontroller.it.process.ApacheCommand;
-import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ManagedProcess;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Runs the client driver's paced producer on a topic of its own, and reads that topic back. */
 final class PacedProducer implements AutoCloseable {
@@ -21,21 +16,18 @@ final class PacedProducer implements AutoCloseable {
     /** RocketMQ's default for {@code pollNameServerInterval}. */
     static final long REFRESH_INTERVAL_MS = 30_000;
 
-    private static final int RATE_PER_S = 20;
+    private final int ratePerS;
 
     private final ReplicaGroup group;
     private final ManagedProcess process;
     private final ParsedOutput<Send> sends;
     private final ParsedOutput<String> routes;
 
-    PacedProducer(ReplicaGroup group) {
+    PacedProducer(ReplicaGroup group, int ratePerS) {
         this.group = group;
-        List<String> queuesAndBrokers = new ArrayList<>(List.of("4"));
-        group.brokers().forEach(broker -> queuesAndBrokers.add(broker.address()));
-        Polling.until(
-                "the topic is created",
-                () -> start(group, "topic", queuesAndBrokers).awaitExit(60) == 0);
-        process = start(group, "paced", List.of("m", Integer.toString(RATE_PER_S), TestCluster.GROUP));
+        this.ratePerS = ratePerS;
+        group.driver().createTopic(TOPIC, group.brokers());
+        process = group.driver().start("paced", TOPIC, List.of("m", Integer.toString(ratePerS), TestCluster.GROUP));
         sends = new ParsedOutput<>(process::lines, Send::parse);
         routes = new ParsedOutput<>(process::lines, lines -> lines.stream()
                 .filter(line -> line.startsWith("ROUTE "))
@@ -75,14 +67,14 @@ final class PacedProducer implements AutoCloseable {
                     streak++;
                 }
             }
-            return streak >= seconds * RATE_PER_S;
+            return streak >= seconds * ratePerS;
         });
     }
 
     /** Waits until the consumer has the last second's messages, which cover all queues. */
     Receptions awaitReceptions() {
         List<Send> all = sends();
-        List<Send> last = List.copyOf(all.subList(Math.max(0, all.size() - RATE_PER_S), all.size()));
+        List<Send> last = List.copyOf(all.subList(Math.max(0, all.size() - ratePerS), all.size()));
         return Polling.until(
                 "the consumer has caught up",
                 () -> Receptions.parse(process.lines()),
@@ -92,24 +84,10 @@ final class PacedProducer implements AutoCloseable {
     /** Stops sending, and returns all messages of the topic. */
     List<Stored> finishAndRead() {
         process.endInput(30);
-        try (ManagedProcess reader = start(group, "read", List.of("60000"))) {
+        try (ManagedProcess reader = group.driver().start("read", TOPIC, List.of("60000"))) {
             reader.awaitExit(60);
             return Stored.parse(reader.lines());
         }
-    }
-
-    private static ManagedProcess start(ReplicaGroup group, String command, List<String> arguments) {
-        List<String> options = new ArrayList<>(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        options.addAll(group.clientOptions());
-        List<String> words = new ArrayList<>(List.of(command, group.nameServer(), TOPIC));
-        words.addAll(arguments);
-        Path home = group.folder().resolve("home-" + command);
-        return ManagedProcess.start(
-                command,
-                group.folder(),
-                ApacheCommand.driver(
-                        Checkout.NEWEST_RELEASE, home, String.join(" ", options), words.toArray(new String[0])),
-                Map.of());
     }
 
     @Override

@@ -20,7 +20,7 @@ final class Polling {
 
     static <T> T until(String what, Callable<T> value, Predicate<T> condition) {
         return Awaitility.await(what)
-                .atMost(Patience.of(40))
+                .atMost(Patience.of(180))
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(INTERVAL)

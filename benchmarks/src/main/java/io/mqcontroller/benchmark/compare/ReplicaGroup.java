@@ -1,9 +1,12 @@
 package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.client.DriverLauncher;
+import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs three replicas, a name server, and whatever elects their master. */
 interface ReplicaGroup extends AutoCloseable {
@@ -15,6 +18,13 @@ interface ReplicaGroup extends AutoCloseable {
 
     /** The JVM options with which a client may create, write and read a topic. */
     List<String> clientOptions();
+
+    /** Empty without controllers, and while they have no leader. */
+    Optional<GroupView> view();
+
+    default DriverLauncher driver() {
+        return new DriverLauncher(folder(), nameServer(), clientOptions());
+    }
 
     /** Makes the group ready for its first client and its first event. */
     void prepare();

@@ -20,10 +20,12 @@ class DisruptionTest {
                 "SEND 9100 9555 ok m-5 0 3 SEND_OK broker-a"));
 
         assertEquals(
-                new Disruption(600, 745, Map.of("FLUSH_SLAVE_TIMEOUT broker-a", 1L, "code=14", 1L)),
+                new Disruption(600, 745, Map.of("FLUSH_SLAVE_TIMEOUT broker-a", 1L, "code=14", 2L)),
                 Disruption.since(
                         9_000,
                         sends,
-                        Receptions.parse(List.of("RECV 5000 m-0", "RECV 9700 m-2", "RECV 9900 m-2", "RECV 9990 m-3"))));
+                        Receptions.parse(List.of("RECV 5000 m-0", "RECV 9700 m-2", "RECV 9900 m-2", "RECV 9990 m-3")),
+                        Send.parse(List.of(
+                                "SEND 9000 9001 ok c -1 -1 code=0", "SEND 9000 9300 unknown c -1 -1 code=14"))));
     }
 }

@@ -1,0 +1,34 @@
+package io.mqcontroller.benchmark.compare;
+
+import io.mqcontroller.it.broker.AgedStore;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Names the sizes of the stores and of the crowd. */
+enum ComparedSize {
+    NEW(0, 0, 0),
+    AGED(500, 1_000_000, 200),
+    LARGE(5_000, 10_000_000, 2_000);
+
+    /** As many as keep the largest store below 4 GB. */
+    private static final int EXPIRED_ENTRIES = 8_000;
+
+    private final int queues;
+    private final int messages;
+    final int clients;
+
+    ComparedSize(int queues, int messages, int clients) {
+        this.queues = queues;
+        this.messages = messages;
+        this.clients = clients;
+    }
+
+    Optional<AgedStore> store(long nowMs) {
+        return this == NEW ? Optional.empty() : Optional.of(new AgedStore(queues, messages, EXPIRED_ENTRIES, nowMs));
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

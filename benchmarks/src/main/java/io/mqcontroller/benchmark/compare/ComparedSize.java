@@ -10,6 +10,8 @@ enum ComparedSize {
     AGED(500, 1_000_000, 200),
     LARGE(5_000, 10_000_000, 2_000);
 
+    private static final int MESSAGE_BYTES = 256;
+
     /** As many as keep the largest store below 4 GB. */
     private static final int EXPIRED_ENTRIES = 8_000;
 
@@ -24,7 +26,9 @@ enum ComparedSize {
     }
 
     Optional<AgedStore> store(long nowMs) {
-        return this == NEW ? Optional.empty() : Optional.of(new AgedStore(queues, messages, EXPIRED_ENTRIES, nowMs));
+        return this == NEW
+                ? Optional.empty()
+                : Optional.of(new AgedStore(queues, messages, MESSAGE_BYTES, EXPIRED_ENTRIES, nowMs));
     }
 
     @Override

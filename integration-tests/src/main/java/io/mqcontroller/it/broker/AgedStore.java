@@ -24,11 +24,12 @@ import org.jspecify.annotations.NullMarked;
  * <p>Of ten messages, eight are in the queues, one is a pending timed message, and one is the delivered timed message that a pop leaves.
  * Each topic has a consumer group that has read everything. The store has no index.
  *
+ * @param messageBytes a power of two, from 256 to 65,536
  * @param expiredEntries how many entries of expired messages fill the current file of each queue
  * @param nowMs the time of the store's last write
  */
 @NullMarked
-public record AgedStore(int queues, int messages, int expiredEntries, long nowMs) {
+public record AgedStore(int queues, int messages, int messageBytes, int expiredEntries, long nowMs) {
 
     /** RocketMQ's default for {@code mappedFileSizeCommitLog}. */
     public static final int LOG_FILE_BYTES = 1 << 30;
@@ -36,10 +37,6 @@ public record AgedStore(int queues, int messages, int expiredEntries, long nowMs
     public static final int QUEUES_PER_TOPIC = 10;
 
     private static final long LOG_BEGIN = 1L << 40;
-    private static final int MESSAGE_BYTES = 256;
-
-    /** A file ends with a mark, for which a last message would leave no space. */
-    private static final int MESSAGES_PER_FILE = LOG_FILE_BYTES / MESSAGE_BYTES - 1;
 
     private static final int MESSAGE_MAGIC = 0xDAA320A7;
     private static final int END_OF_FILE_MAGIC = 0xCBD43194;
@@ -119,7 +116,7 @@ public record AgedStore(int queues, int messages, int expiredEntries, long nowMs
         try (FileSeries log = new FileSeries(store.resolve("commitlog"), LOG_FILE_BYTES, LOG_BEGIN)) {
             for (int number = 0; number < messages; number++) {
                 if (log.offset() < logOffset(number)) {
-                    log.append(MESSAGE_BYTES).putInt(MESSAGE_BYTES).putInt(END_OF_FILE_MAGIC);
+                    log.append(messageBytes).putInt(messageBytes).putInt(END_OF_FILE_MAGIC);
                 }
                 int inTen = number % 10;
                 if (inTen < 8) {
@@ -140,9 +137,9 @@ public record AgedStore(int queues, int messages, int expiredEntries, long nowMs
             throws IOException {
         byte[] properties = ("UNIQ_KEY\1" + "0".repeat(24) + HexFormat.of().toHexDigits(number) + "\2" + moreProperties)
                 .getBytes(US_ASCII);
-        byte[] body = new byte[MESSAGE_BYTES - FIXED_MESSAGE_BYTES - topic.length() - properties.length];
-        ByteBuffer message = log.append(MESSAGE_BYTES);
-        message.putInt(MESSAGE_BYTES).putInt(MESSAGE_MAGIC).putInt(crc(body));
+        byte[] body = new byte[messageBytes - FIXED_MESSAGE_BYTES - topic.length() - properties.length];
+        ByteBuffer message = log.append(messageBytes);
+        message.putInt(messageBytes).putInt(MESSAGE_MAGIC).putInt(crc(body));
         message.putInt(queueId)
                 .putInt(0)
                 .putLong(queueOffset)
@@ -161,7 +158,7 @@ public record AgedStore(int queues, int messages, int expiredEntries, long nowMs
         try (FileSeries entries =
                 queueFiles(store, topic(queue / QUEUES_PER_TOPIC), queue % QUEUES_PER_TOPIC, QUEUE_BEGIN)) {
             for (long age = expiredEntries; age > 0; age--) {
-                appendEntry(entries, LOG_BEGIN - (age * queues - queue) * MESSAGE_BYTES);
+                appendEntry(entries, LOG_BEGIN - (age * queues - queue) * messageBytes);
             }
             for (int i = 0; i < entriesPerQueue(); i++) {
                 int queued = i * queues + queue;
@@ -176,8 +173,7 @@ public record AgedStore(int queues, int messages, int expiredEntries, long nowMs
             for (int number = 0; number < messages; number++) {
                 if (number % 10 >= 8) {
                     appendEntry(queue, logOffset(number));
-                    timer.schedule(
-                            storedMs(number), dueMs(number), logOffset(number), MESSAGE_BYTES, realTopic(number));
+                    timer.schedule(storedMs(number), dueMs(number), logOffset(number), messageBytes, realTopic(number));
                 }
             }
         }
@@ -213,16 +209,17 @@ public record AgedStore(int queues, int messages, int expiredEntries, long nowMs
                 store.resolve("consumequeue/" + topic + "/" + queueId), QUEUE_FILE_BYTES, firstOffset * ENTRY_BYTES);
     }
 
-    private static void appendEntry(FileSeries queue, long logOffset) throws IOException {
-        queue.append(ENTRY_BYTES).putLong(logOffset).putInt(MESSAGE_BYTES);
+    private void appendEntry(FileSeries queue, long logOffset) throws IOException {
+        queue.append(ENTRY_BYTES).putLong(logOffset).putInt(messageBytes);
     }
 
     private int entriesPerQueue() {
         return messages / 10 * 8 / queues;
     }
 
-    private static long logOffset(int number) {
-        return LOG_BEGIN + ((long) number + number / MESSAGES_PER_FILE) * MESSAGE_BYTES;
+    /** A file ends with a mark, for which a last message would leave no space. */
+    private long logOffset(int number) {
+        return LOG_BEGIN + ((long) number + number / (LOG_FILE_BYTES / messageBytes - 1)) * messageBytes;
     }
 
     /** The last pop was five minutes ago. */

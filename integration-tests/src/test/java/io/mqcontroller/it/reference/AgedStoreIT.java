@@ -1,0 +1,85 @@
+package io.mqcontroller.it.reference;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.it.application.EventRunner;
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.application.ReferenceEvent;
+import io.mqcontroller.it.broker.AgedStore;
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.client.ClientCrowd;
+import io.mqcontroller.it.client.DriverLauncher;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.delivery.DeliveryChecker;
+import io.mqcontroller.it.delivery.EventTable;
+import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.process.Folders;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the reference application beside a crowd of other clients, on a secured cluster whose stores are aged. */
+@NullMarked
+@Tag("exclusive")
+class AgedStoreIT {
+
+    private static final int QUEUES = 500;
+
+    /** Just enough bytes for a copy with a rate limit. Beside the application, two cores dispatch only 5,000 messages a second. */
+    private static final int MESSAGES = 280_000;
+
+    private static final int MESSAGE_BYTES = 4_096;
+
+    private static final int EXPIRED_ENTRIES = 50_000;
+    private static final int CLIENTS = 50;
+
+    @Test
+    void roleChangesAndAnEmptyReplica() {
+        AgedStore store = new AgedStore(QUEUES, MESSAGES, MESSAGE_BYTES, EXPIRED_ENTRIES, System.currentTimeMillis());
+        try (ReferenceCluster cluster = ReferenceCluster.startSecured(
+                        ReferenceCluster.recommended().controllers(1), secured -> {
+                            store.writeTo(secured.servers().brokers(), 1);
+                            secured.servers().heal();
+                        });
+                ClientCrowd crowd = startCrowd(cluster);
+                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", List.of())) {
+            EventRunner runner = new EventRunner(cluster, application);
+            runner.run(ReferenceEvent.MASTER_KILLED);
+            long switchoverMs = System.currentTimeMillis();
+            runner.run(ReferenceEvent.SWITCHOVER);
+            runner.run("empty-replica", () -> replaceSlave(cluster));
+
+            DeliveryChecker checker = application.finish();
+            Report.line("reference application, secured, on an aged store:\n"
+                    + EventTable.of(checker.reports(runner.windows())));
+            List<ReferenceEvent> events =
+                    List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.SWITCHOVER, ReferenceEvent.SLAVE_KILLED);
+            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows()));
+            assertEquals(
+                    List.of(),
+                    Send.failed(crowd.sends().stream()
+                            .filter(send -> send.startMs() >= switchoverMs)
+                            .toList()));
+        }
+    }
+
+    private static ClientCrowd startCrowd(ReferenceCluster cluster) {
+        TestCluster servers = cluster.servers();
+        DriverLauncher driver =
+                new DriverLauncher(servers.folder(), servers.nameServer().address(), cluster.adminClientOptions());
+        return ClientCrowd.start(driver, servers.brokers(), CLIENTS);
+    }
+
+    private static void replaceSlave(ReferenceCluster cluster) {
+        TestCluster servers = cluster.servers();
+        Broker slave = cluster.slaves().get(0);
+        slave.close();
+        Folders.empty(slave.store());
+        slave.start();
+        servers.await("the copy reports its remaining time", 300, () -> slave.hasLogged("min remain"));
+        servers.awaitAllInSync(600);
+    }
+}

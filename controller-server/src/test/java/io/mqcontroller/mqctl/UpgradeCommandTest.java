@@ -139,7 +139,7 @@ class UpgradeCommandTest {
         ready = Files.writeString(
                 folder.resolve("new.conf"),
                 "brokerName=broker-b\nbrokerRole=SYNC_MASTER\nmapedFileSizeCommitLog=4096\nhaMasterAddress=h:1\n"
-                        + "brokerPermission=4\n");
+                        + "brokerPermission=4\naclEnable=true\n");
 
         assertEquals(4, check(conf("a.conf", store)));
 
@@ -150,6 +150,7 @@ class UpgradeCommandTest {
         assertSays("set brokerName=broker-a");
         assertSays("set allAckInSyncStateSet=true");
         assertSays("remove brokerPermission");
+        assertSays("set up ACL 2.0");
         assertSays("no longer needed: brokerRole, haMasterAddress; the controllers");
     }
 

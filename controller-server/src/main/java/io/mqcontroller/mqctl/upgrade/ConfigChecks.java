@@ -50,6 +50,7 @@ final class ConfigChecks {
     private static List<Finding> ofNew(String about, Properties config, List<BrokerFacts> brokers, boolean withAgent) {
         ConfigChecks checks = new ConfigChecks(about, config);
         checks.switchedOn();
+        checks.accessControl();
         checks.waysOfWriting(
                 config,
                 checks.value("brokerRole").equals("SYNC_MASTER")
@@ -105,6 +106,19 @@ final class ConfigChecks {
         if (Boolean.parseBoolean(value("enableDLegerCommitLog"))) {
             findings.add(Finding.stop(
                     about, "the file also enables DLedger mode", "remove enableDLegerCommitLog and all dLeger* keys"));
+        }
+    }
+
+    /** The check does not know the new release. {@code bin/mqbroker} does, and refuses to start. */
+    private void accessControl() {
+        if (Boolean.parseBoolean(value("aclEnable"))
+                && !(Boolean.parseBoolean(value("authenticationEnabled"))
+                        && Boolean.parseBoolean(value("authorizationEnabled")))) {
+            findings.add(
+                    Finding.toDo(
+                            about,
+                            "RocketMQ 5.3.3 and later ignore aclEnable, and would serve any client",
+                            "set up ACL 2.0 with authenticationEnabled=true and authorizationEnabled=true, or use RocketMQ 5.3.2 or earlier"));
         }
     }
 

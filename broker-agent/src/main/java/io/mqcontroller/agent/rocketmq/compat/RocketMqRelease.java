@@ -25,6 +25,7 @@ public record RocketMqRelease(int major, int minor, int patch) implements Compar
         BUSY_TRANSACTION_METRICS(Span.BEFORE, 5, 5, 1),
         /** With {@code serverNettyWorkerGroupEnable=false}, the handlers of TLS and PROXY headers leave the codec threads too. */
         OPTIONAL_CODEC_THREADS(Span.FROM, 5, 5, 0),
+        ACL_1(Span.BEFORE, 5, 3, 3),
         DELETES_TOPIC_LISTS(Span.FROM, 5, 5, 1),
         ASYNCHRONOUS_POP_CHECKPOINTS(Span.FROM, 5, 3, 3),
         RECALLS_MESSAGES(Span.FROM, 5, 3, 2),

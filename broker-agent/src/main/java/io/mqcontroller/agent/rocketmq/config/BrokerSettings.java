@@ -155,6 +155,7 @@ public record BrokerSettings(
         }
         errors.addAll(AgentConfig.mistakes(properties));
         errors.addAll(CredentialsCheck.errors(properties));
+        AclCheck.error(properties, RocketMqRelease.running()).ifPresent(errors::add);
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", errors));
         }

@@ -6,7 +6,7 @@ import org.apache.rocketmq.store.timer.TimerWheel;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a timer wheel on the heap, where an entry costs a tenth of what it costs in RocketMQ's wheel. */
+/** Builds a timer wheel on the heap, because each access to RocketMQ's wheel goes through several thread-locals. */
 @NullMarked
 final class WheelDraft {
 

@@ -28,7 +28,7 @@ class AgedStoreIT {
 
     private static final int QUEUES = 500;
 
-    /** Just enough bytes for a copy with a rate limit. Beside the application, two cores dispatch only 5,000 messages a second. */
+    /** Just enough bytes for a copy with a rate limit. */
     private static final int MESSAGES = 280_000;
 
     private static final int MESSAGE_BYTES = 4_096;

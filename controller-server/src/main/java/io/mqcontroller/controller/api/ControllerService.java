@@ -10,6 +10,8 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +52,7 @@ public interface ControllerService {
     CompletionStage<Reply<GroupKey>> cleanBrokers(CleanBrokers request);
 
     /** Details of groups, for operators. */
-    CompletionStage<Reply<GroupDetails.Page>> groups(GroupQuery query);
+    CompletionStage<Reply<GroupsReply>> groups(GroupQuery query);
 
     /**
      * A heartbeat of an agent; only the leader takes it in. An agent gets {@link Refusal#UNKNOWN_GROUP} or {@link
@@ -176,6 +178,7 @@ public interface ControllerService {
      * @param resigns whether the master has stopped taking writes under {@code roleEpoch}, and does not want to be
      *     elected now
      * @param unfit why another replica should be master; empty: no reason
+     * @param status with bounded texts and lists, and no negative number
      */
     record AgentHeartbeat(
             GroupKey group,
@@ -301,10 +304,15 @@ public interface ControllerService {
      * @param options for which changes of the master are assessed
      */
     record GroupQuery(
-            String cluster, String brokerName, Optional<GroupKey> after, int limit, GroupAssessment.Options options) {
-        /** A query with the default options. */
+            String cluster,
+            String brokerName,
+            Optional<GroupKey> after,
+            int limit,
+            GroupAssessment.Options options,
+            ProblemExplainer explainer) {
+        /** A query with the default options, for a report without problems. */
         public GroupQuery(String cluster, String brokerName, Optional<GroupKey> after, int limit) {
-            this(cluster, brokerName, after, limit, GroupAssessment.Options.DEFAULT);
+            this(cluster, brokerName, after, limit, GroupAssessment.Options.DEFAULT, ProblemExplainer.NONE);
         }
 
         public GroupQuery {

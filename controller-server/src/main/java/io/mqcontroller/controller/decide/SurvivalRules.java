@@ -33,16 +33,14 @@ public final class SurvivalRules {
      * @param ofControllers see {@link ControllerZones#obstacle}
      */
     public SurvivalRules(
-            BrokerGroup group,
-            LivenessView live,
+            GroupAssessment assessment,
             Function<BrokerId, Optional<Durability>> settings,
-            boolean uncleanElections,
             SortedMap<BrokerId, String> zones,
             Optional<Obstacle> ofControllers) {
-        this.group = group;
-        this.live = live;
+        group = assessment.group();
+        live = assessment.live();
         this.settings = settings;
-        this.uncleanElections = uncleanElections;
+        uncleanElections = assessment.policy() instanceof UncleanPolicy;
         this.zones = zones;
         this.ofControllers = ofControllers;
     }

@@ -1,21 +1,19 @@
 package io.mqcontroller.controller.liveness;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.AgentsView;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
-import io.mqcontroller.controller.api.GroupDetails;
-import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.decide.AgentFacts;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.StoreCondition;
-import io.mqcontroller.controller.state.Truncations;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.LogState;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,39 +34,25 @@ public final class AgentStatuses {
         private int writableEpoch;
 
         private long leaseRemainingMs;
-        private long fencings;
-        private List<AgentStatus.Slave> slaves = List.of();
-        private String zone = "";
-        private Optional<LogComparison> log = Optional.empty();
-        private String cutOff = "";
-        private BrokerRelease release = BrokerRelease.UNKNOWN;
+
+        /** Without the lease, which differs in each heartbeat. */
+        private AgentStatus status = AgentStatus.getDefaultInstance();
+
         private boolean knowsHandOver;
-        private Optional<Truncations> truncations = Optional.empty();
-        private Optional<Durability> durability = Optional.empty();
         private long registeredMs;
-        private long certificateExpiryMs;
         private String unfit = "";
-        private StoreCondition store = StoreCondition.HEALTHY;
 
         private void take(AgentHeartbeat heartbeat) {
-            AgentStatus status = heartbeat.status();
             role = heartbeat.role();
             boolean blocked = heartbeat.known().writesBlocked();
             writableEpoch = role == AgentRole.MASTER && !blocked ? heartbeat.roleEpoch() : -1;
-            leaseRemainingMs = status.leaseRemainingMs();
-            fencings = status.fencings();
-            certificateExpiryMs = status.certificateExpiryMs();
-            slaves = newer(slaves, status.slaves());
-            zone = newer(zone, status.zone());
-            log = newer(log, status.log());
-            cutOff = newer(cutOff, status.cutOff());
-            release = newer(release, status.release());
-            truncations = newer(truncations, status.truncations());
-            durability = newer(durability, status.durability());
+            leaseRemainingMs = heartbeat.status().getLeaseRemainingMs();
+            status = newer(
+                    status,
+                    heartbeat.status().toBuilder().clearLeaseRemainingMs().build());
             registeredMs = heartbeat.registeredMs();
             knowsHandOver = heartbeat.handOver().known();
             unfit = newer(unfit, heartbeat.unfit());
-            store = newer(store, status.store());
         }
 
         /** The old object if it says the same. */
@@ -76,32 +60,20 @@ public final class AgentStatuses {
             return before.equals(now) ? before : now;
         }
 
-        private int minInSyncReplicas() {
-            return durability.map(Durability::minInSyncReplicas).orElse(0);
-        }
-
-        private AgentStatus status() {
-            return new AgentStatus(
-                    leaseRemainingMs,
-                    fencings,
-                    slaves,
-                    zone,
-                    log,
-                    cutOff,
-                    release,
-                    truncations,
-                    durability,
-                    certificateExpiryMs,
-                    store);
+        private StoreCondition store() {
+            return new StoreCondition(status.getStoreRejection(), status.getDiskNearlyFull());
         }
     }
+
+    /** For how long a repaired corruption raises an alert: its cause may still be there. */
+    private static final long DIFFERENCE_SHOWN_MS = 3_600_000;
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
 
     /** Takes a heartbeat in; returns how often the agent has fenced its broker since the one before. */
     public long take(ReplicaKey key, AgentHeartbeat heartbeat) {
         Said said = agents.get(key);
-        long fencings = heartbeat.status().fencings();
+        long fencings = heartbeat.status().getFencings();
         if (said == null) {
             said = new Said();
             agents.put(key, said);
@@ -109,14 +81,34 @@ public final class AgentStatuses {
             return 0;
         }
         // Fewer than before: the agent has restarted.
-        long more = fencings >= said.fencings ? fencings - said.fencings : fencings;
+        long before = said.status.getFencings();
+        long more = fencings >= before ? fencings - before : fencings;
         said.take(heartbeat);
         return more;
     }
 
     /** The newest status of the replica's agent. */
-    public Optional<GroupDetails.OfAgent> of(ReplicaKey key) {
-        return Optional.ofNullable(agents.get(key)).map(said -> new GroupDetails.OfAgent(said.role, said.status()));
+    public Optional<AgentStatus> of(ReplicaKey key) {
+        return Optional.ofNullable(agents.get(key)).map(said -> said.status.toBuilder()
+                .setLeaseRemainingMs(said.leaseRemainingMs)
+                .build());
+    }
+
+    public Optional<AgentRole> roleOf(ReplicaKey key) {
+        return Optional.ofNullable(agents.get(key)).map(said -> said.role);
+    }
+
+    /** What the master's agent has last reported of this replica. */
+    public Optional<SlaveStatus> asSlave(BrokerGroup group, BrokerId id) {
+        return group.master()
+                .map(master -> agents.get(new ReplicaKey(group.key(), master)))
+                .flatMap(said -> said.status.getSlavesList().stream()
+                        .filter(slave -> slave.getBrokerId() == id.value())
+                        .findFirst());
+    }
+
+    public static boolean isLogDamaged(AgentStatus status) {
+        return status.getLogComparison().getState() == LogState.LOG_DAMAGED;
     }
 
     /** Why the replica should not be master, as its agent reported last; empty: no reason. */
@@ -127,19 +119,20 @@ public final class AgentStatuses {
 
     /** What the agents of the replica and of its master have last reported about it. */
     public AgentFacts factsOf(BrokerGroup group, BrokerId id) {
-        OptionalLong lagBytes = group.master().isEmpty() || group.isMaster(id)
-                ? OptionalLong.empty()
-                : lagBytes(new ReplicaKey(group.key(), group.master().get()), id);
+        OptionalLong lagBytes = asSlave(group, id).stream()
+                .filter(slave -> slave.getConnected() && !group.isMaster(id))
+                .mapToLong(SlaveStatus::getLagBytes)
+                .findFirst();
         Said said = agents.get(new ReplicaKey(group.key(), id));
         return said == null
                 ? AgentFacts.unreported(lagBytes)
                 : new AgentFacts(
                         said.unfit,
-                        said.minInSyncReplicas(),
+                        said.status.getDurability().getMinInSyncReplicas(),
                         said.writableEpoch != group.masterEpoch(),
                         said.knowsHandOver,
-                        said.log.filter(LogComparison::isDamaged).isPresent(),
-                        said.store,
+                        isLogDamaged(said.status),
+                        said.store(),
                         lagBytes);
     }
 
@@ -147,21 +140,11 @@ public final class AgentStatuses {
     public boolean reportsNothingUnusual(BrokerGroup group, BrokerId id) {
         Said said = agents.get(new ReplicaKey(group.key(), id));
         return said == null
-                || (said.minInSyncReplicas() < Math.max(2, group.replicas().size())
-                        && said.log.filter(LogComparison::isDamaged).isEmpty()
-                        && said.store.equals(StoreCondition.HEALTHY)
+                || (said.status.getDurability().getMinInSyncReplicas()
+                                < Math.max(2, group.replicas().size())
+                        && !isLogDamaged(said.status)
+                        && said.store().equals(StoreCondition.HEALTHY)
                         && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
-    }
-
-    /** Bytes that the slave lacks, as its master reported last; empty if the slave is not connected. */
-    private OptionalLong lagBytes(ReplicaKey master, BrokerId slave) {
-        Said said = agents.get(master);
-        return said == null
-                ? OptionalLong.empty()
-                : said.slaves.stream()
-                        .filter(one -> one.id().equals(slave) && one.connected())
-                        .mapToLong(AgentStatus.Slave::lagBytes)
-                        .findFirst();
     }
 
     /** For how long the replica's process had been registered at its newest heartbeat; 0: not known. */
@@ -192,10 +175,12 @@ public final class AgentStatuses {
         for (Map.Entry<ReplicaKey, Said> agent : agents.entrySet()) {
             Said said = agent.getValue();
             roles[said.role.ordinal()]++;
-            said.log
-                    .filter(LogComparison::isAlarming)
-                    .ifPresent(log -> alarmingLogs.add(
-                            new LogView(agent.getKey().group(), agent.getKey().id(), log)));
+            LogComparison log = said.status.getLogComparison();
+            boolean damaged = isLogDamaged(said.status);
+            if (damaged || (log.hasDifferenceMsAgo() && log.getDifferenceMsAgo() < DIFFERENCE_SHOWN_MS)) {
+                alarmingLogs.add(
+                        new LogView(agent.getKey().group(), agent.getKey().id(), log.getDifferences(), damaged));
+            }
             if (said.role == AgentRole.MASTER) {
                 long leaseMs = said.leaseRemainingMs;
                 shortestLeaseMs = shortestLeaseMs < 0 ? leaseMs : Math.min(shortestLeaseMs, leaseMs);
@@ -218,9 +203,11 @@ public final class AgentStatuses {
     /** Ties are broken by name, because a series that changed its labels would restart the alert's timer. */
     private Optional<AgentsView.Certificate> firstToExpire() {
         return agents.entrySet().stream()
-                .filter(agent -> agent.getValue().certificateExpiryMs > 0)
+                .filter(agent -> agent.getValue().status.getCertificateExpiryMs() > 0)
                 .map(agent -> new AgentsView.Certificate(
-                        agent.getKey().group(), agent.getKey().id(), agent.getValue().certificateExpiryMs))
+                        agent.getKey().group(),
+                        agent.getKey().id(),
+                        agent.getValue().status.getCertificateExpiryMs()))
                 .min(Comparator.comparingLong(AgentsView.Certificate::expiryMs)
                         .thenComparing(AgentsView.Certificate::group)
                         .thenComparing(AgentsView.Certificate::id));

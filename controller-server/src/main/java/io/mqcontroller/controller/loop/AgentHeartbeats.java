@@ -26,8 +26,8 @@ import io.mqcontroller.controller.mastership.RecordCorrections;
 import io.mqcontroller.controller.mastership.RoleViews;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
+import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.BrokerGroup;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
@@ -103,7 +103,10 @@ final class AgentHeartbeats {
         corrections.check(heartbeat, log.group(heartbeat.group()).orElseThrow());
         BrokerGroup group = log.group(heartbeat.group()).orElseThrow();
         grants.noteResignation(heartbeat, group);
-        heartbeat.status().truncations().ifPresent(report -> losses.reported(group, heartbeat.id(), report));
+        if (heartbeat.status().hasTruncations()) {
+            losses.reported(
+                    group, heartbeat.id(), LossCodec.decode(heartbeat.status().getTruncations()));
+        }
         if (!elections.isPaused(group)) {
             damagedMasters.look(heartbeat, group);
         }
@@ -111,11 +114,7 @@ final class AgentHeartbeats {
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
         if (granted.isPresent() && !heartbeat.known().writesBlocked()) {
             switchOvers.onPromoted(group, () -> assessor.assess(group).acceptsWrites());
-            int required = heartbeat
-                    .status()
-                    .durability()
-                    .map(Durability::minInSyncReplicas)
-                    .orElse(1);
+            int required = heartbeat.status().getDurability().getMinInSyncReplicas();
             if (group.syncStateSet().members().size() >= required) {
                 elections.onWritable(group, clock.nowMs());
             }
@@ -170,7 +169,7 @@ final class AgentHeartbeats {
         leases.onRegisteredFor(key, heartbeat.id(), heartbeat.registeredMs());
         noteMissedMaster(heartbeat, group.get());
         ReplicaKey replica = new ReplicaKey(key, heartbeat.id());
-        liveness.setZone(replica, heartbeat.status().zone());
+        liveness.setZone(replica, heartbeat.status().getZone());
         observer.onAgentHeartbeat(statuses.take(replica, heartbeat));
         return Optional.empty();
     }

@@ -4,7 +4,6 @@ import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
@@ -13,6 +12,7 @@ import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -84,7 +84,7 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<GroupDetails.Page>> groups(GroupQuery query) {
+    public CompletionStage<Reply<GroupsReply>> groups(GroupQuery query) {
         return ask(RequestHandler::groups, query);
     }
 

@@ -7,7 +7,6 @@ import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.Drained;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
@@ -48,6 +47,8 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.GroupsReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -303,7 +304,7 @@ final class RequestHandler {
                     Refusal.REPLICA_NOT_ALIVE,
                     name + " holds the files, but is not connected to the leader; start it, and try again");
         }
-        return agents.of(key).flatMap(agent -> agent.status().truncations()).isPresent()
+        return agents.of(key).filter(AgentStatus::hasTruncations).isPresent()
                 ? Decision.noChange(connection.getAsLong())
                 : Decision.refused(
                         Refusal.PRECONDITION_FAILED,
@@ -428,7 +429,7 @@ final class RequestHandler {
         }
     }
 
-    void groups(ControllerService.GroupQuery query, Consumer<Reply<GroupDetails.Page>> answer) {
+    void groups(ControllerService.GroupQuery query, Consumer<Reply<GroupsReply>> answer) {
         log.confirm(answer, new Reply.Done<>(inspection.page(log.speculative(), query)));
     }
 

@@ -3,8 +3,8 @@ package io.mqcontroller.controller.mastership;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.state.BrokerGroup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ public final class DamagedMasters {
     public void look(AgentHeartbeat heartbeat, BrokerGroup group) {
         boolean damaged = heartbeat.role() == AgentRole.MASTER
                 && group.isMaster(heartbeat.id())
-                && heartbeat.status().log().map(LogComparison::isDamaged).orElse(false);
+                && AgentStatuses.isLogDamaged(heartbeat.status());
         if (damaged) {
             assessor.assess(group).successors(GroupAssessment.Options.DEFAULT).stream()
                     .findFirst()
@@ -41,11 +41,7 @@ public final class DamagedMasters {
                                 group.key(),
                                 heartbeat.id(),
                                 heir,
-                                heartbeat
-                                        .status()
-                                        .log()
-                                        .map(LogComparison::damage)
-                                        .orElse(""));
+                                heartbeat.status().getLogComparison().getDamage());
                         switchOvers.order(group, SwitchOver.byDefault(group.key(), heir), reply -> {});
                     });
         }

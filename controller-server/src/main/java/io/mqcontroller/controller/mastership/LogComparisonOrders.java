@@ -1,13 +1,13 @@
 package io.mqcontroller.controller.mastership;
 
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
-import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.AgentStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class LogComparisonOrders {
         for (BrokerId id : group.replicas().keySet()) {
             ReplicaKey key = new ReplicaKey(group.key(), id);
             boolean meant = !group.isMaster(id) && only.map(id::equals).orElse(true);
-            if (meant && agents.of(key).flatMap(said -> said.status().log()).isPresent()) {
+            if (meant && agents.of(key).filter(AgentStatus::hasLogComparison).isPresent()) {
                 LogOrder order = new LogOrder(id, (log.term() << ORDERS_PER_TERM_BITS) + given, newestBytes);
                 wanted.put(key, order);
                 orders.add(order);
@@ -52,7 +52,7 @@ public final class LogComparisonOrders {
     public Optional<LogOrder> orderFor(AgentHeartbeat heartbeat) {
         ReplicaKey key = new ReplicaKey(heartbeat.group(), heartbeat.id());
         LogOrder order = wanted.get(key);
-        long done = heartbeat.status().log().map(LogComparison::order).orElse(0L);
+        long done = heartbeat.status().getLogComparison().getOrder();
         if (order != null && done >= order.number()) {
             wanted.remove(key);
             return Optional.empty();

@@ -265,8 +265,8 @@ public final class SwitchOvers implements LeaderTask {
     public void confirmMaster(GroupAssessment assessment, Consumer<Reply<Elected>> answer) {
         BrokerGroup group = assessment.group();
         boolean promoted = assessment.acceptsWrites()
-                && agents.of(new ReplicaKey(group.key(), group.master().orElseThrow()))
-                        .filter(agent -> agent.role() == AgentRole.MASTER)
+                && agents.roleOf(new ReplicaKey(group.key(), group.master().orElseThrow()))
+                        .filter(AgentRole.MASTER::equals)
                         .isPresent();
         if (promoted) {
             log.confirm(answer, new Reply.Done<>(new Elected(RoleViews.of(group, liveness), false)));

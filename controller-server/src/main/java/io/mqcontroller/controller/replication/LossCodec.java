@@ -3,15 +3,22 @@ package io.mqcontroller.controller.replication;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Truncation;
+import io.mqcontroller.controller.state.Truncations;
 import io.mqcontroller.proto.controller.TruncationAck;
+import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationState;
 import io.mqcontroller.proto.controller.TruncationSummary;
 import io.mqcontroller.proto.metadata.Loss;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Encodes losses for records and snapshots. Their truncations have the same form in the native protocol. */
 public final class LossCodec {
+    private static final int MAX_TAILS = 8;
+    private static final int MAX_TOPICS = 5;
+
     private LossCodec() {}
 
     static List<Loss> encodeAll(List<MessageLoss> losses) {
@@ -79,22 +86,37 @@ public final class LossCodec {
                 loss.hasTruncation() ? Optional.of(decode(loss.getTruncation())) : Optional.empty());
     }
 
+    /** Takes no more tails and topics than an agent may report, because they are replicated. */
+    public static Truncations decode(TruncationReport report) {
+        Map<String, Truncation> tails = new LinkedHashMap<>();
+        for (TruncationSummary tail : report.getTruncationsList()) {
+            if (tails.size() < MAX_TAILS) {
+                tails.putIfAbsent(tail.getId(), decode(tail));
+            }
+        }
+        return new Truncations(
+                List.copyOf(tails.values()),
+                report.getOmitted() + report.getTruncationsCount() - tails.size(),
+                report.getCountedEpoch());
+    }
+
     /** An enum value of a newer agent leaves the loss open. */
-    public static Truncation decode(TruncationSummary tail) {
+    private static Truncation decode(TruncationSummary tail) {
         return new Truncation(
                 tail.getId(),
                 tail.getDirectory(),
-                Math.max(0, tail.getTruncatedAtWallMs()),
-                Math.max(0, tail.getFromOffset()),
-                Math.max(0, tail.getFirstEpoch()),
-                Math.max(0, tail.getLastEpoch()),
-                Math.max(0, tail.getMessages()),
-                Math.max(0, tail.getBytes()),
-                Math.max(0, tail.getInternalRecords()),
-                Math.max(0, tail.getUnreadableBytes()),
-                Math.max(0, tail.getFirstStoredWallMs()),
-                Math.max(0, tail.getLastStoredWallMs()),
+                tail.getTruncatedAtWallMs(),
+                tail.getFromOffset(),
+                tail.getFirstEpoch(),
+                tail.getLastEpoch(),
+                tail.getMessages(),
+                tail.getBytes(),
+                tail.getInternalRecords(),
+                tail.getUnreadableBytes(),
+                tail.getFirstStoredWallMs(),
+                tail.getLastStoredWallMs(),
                 tail.getTopicsList().stream()
+                        .limit(MAX_TOPICS)
                         .map(topic -> new Truncation.Topic(topic.getTopic(), topic.getMessages()))
                         .toList(),
                 tail.getTopicCount(),
@@ -108,7 +130,7 @@ public final class LossCodec {
                     case TRUNCATION_STATE_DISMISSED -> Truncation.State.DISMISSED;
                     case TRUNCATION_STATE_OPEN, UNRECOGNIZED -> Truncation.State.OPEN;
                 },
-                Math.max(0, tail.getResentMessages()),
+                tail.getResentMessages(),
                 tail.getResendError());
     }
 }

@@ -1,9 +1,10 @@
 package io.mqcontroller.controller.reports;
 
-import io.mqcontroller.controller.api.AgentStatus;
+import static io.mqcontroller.controller.reports.StateMessages.id;
+import static io.mqcontroller.controller.reports.StateMessages.ids;
+
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.GroupDetails;
-import io.mqcontroller.controller.api.GroupVerdicts;
+import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.Decision;
@@ -11,8 +12,8 @@ import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.GroupAssessment;
+import io.mqcontroller.controller.decide.LossAccounting;
 import io.mqcontroller.controller.decide.SurvivalRules;
-import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LivenessDetails;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -28,19 +29,29 @@ import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
+import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.Survival;
+import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.Assessment;
+import io.mqcontroller.proto.controller.ElectionForecast;
+import io.mqcontroller.proto.controller.Eligibility;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.ReplicaDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Reports details of groups to operators, and what keeps replicas from being master or in sync. */
+/** Builds the report of each group for operators: its details, and what keeps replicas from being master or in sync. */
 public final class GroupInspection {
     static final int MAX_PAGE = 500;
 
@@ -78,7 +89,7 @@ public final class GroupInspection {
         this.controllerPlacement = controllerPlacement;
     }
 
-    public GroupDetails.Page page(ClusterMetadata state, GroupQuery query) {
+    public GroupsReply page(ClusterMetadata state, GroupQuery query) {
         int limit = query.limit() <= 0 ? MAX_PAGE : Math.min(query.limit(), MAX_PAGE);
         problems.refreshCopies();
         List<BrokerGroup> found = new ArrayList<>();
@@ -88,21 +99,17 @@ public final class GroupInspection {
             }
         });
         boolean more = found.size() > limit;
-        List<BrokerGroup> shown = found.subList(0, more ? limit : found.size());
-        SortedMap<GroupKey, Lifecycle> lifecycles = new TreeMap<>();
-        shown.forEach(group -> lifecycles.put(group.key(), state.lifecycleOf(group.key())));
+        GroupsReply.Builder reply = GroupsReply.newBuilder().setMore(more);
+        found.stream().limit(limit).forEach(group -> reply.addGroups(details(group, state, query)));
         state.lifecycles().forEach((key, lifecycle) -> {
-            if (!more && state.group(key).isEmpty() && hasName(query, key)) {
-                lifecycles.put(key, lifecycle);
+            if (!more
+                    && state.group(key).isEmpty()
+                    && hasName(query, key)
+                    && lifecycle.phase() != Lifecycle.Phase.SERVING) {
+                reply.addUnregistered(StateMessages.of(key, lifecycle));
             }
         });
-        lifecycles.values().removeIf(lifecycle -> lifecycle.phase() == Lifecycle.Phase.SERVING);
-        return new GroupDetails.Page(
-                shown.stream()
-                        .map(group -> details(group, state, query.options()))
-                        .toList(),
-                more,
-                lifecycles);
+        return reply.build();
     }
 
     private static boolean matches(GroupQuery query, GroupKey key) {
@@ -122,40 +129,43 @@ public final class GroupInspection {
         return unfit.isEmpty() ? logs.whyNotInSync(group, id) : Explanation.of(Why.AGENT_SAYS, unfit, "text", unfit);
     }
 
-    private GroupVerdicts verdicts(GroupAssessment assessment, GroupAssessment.Options options) {
+    private Assessment.Builder verdicts(GroupAssessment assessment, GroupAssessment.Options options) {
         BrokerGroup group = assessment.group();
-        return new GroupVerdicts(
-                assessment.acceptsWrites(),
-                problems.findings(assessment).stream()
-                        .map(GroupAssessment.Finding::reason)
-                        .toList(),
-                assessment.successors(options),
-                assessment.uncleanSuccessor(),
-                new Candidates(group, assessment.live()).stoppedWithEverything(),
-                election(assessment, Optional.empty(), false),
-                group.replicas().keySet().stream()
-                        .map(id -> new GroupVerdicts.OfReplica(
-                                id,
-                                assessment.whyNoSwitchover(id, options).orElse(""),
-                                election(assessment, Optional.of(id), options.mayLose())))
-                        .toList());
+        Assessment.Builder message = Assessment.newBuilder()
+                .setAcceptsWrites(assessment.acceptsWrites())
+                .addAllSuccessors(ids(assessment.successors(options)))
+                .setUncleanSuccessor(id(assessment.uncleanSuccessor()))
+                .addAllStoppedWithEverything(ids(new Candidates(group, assessment.live()).stoppedWithEverything()))
+                .setOpenElection(election(assessment, Optional.empty(), false));
+        problems.findings(assessment)
+                .forEach(finding -> message.addProblems(finding.reason().name()));
+        for (BrokerId id : group.replicas().keySet()) {
+            message.putReplicas(
+                    id.value(),
+                    Eligibility.newBuilder()
+                            .setSwitchoverObstacle(
+                                    assessment.whyNoSwitchover(id, options).orElse(""))
+                            .setElection(election(assessment, Optional.of(id), options.mayLose()))
+                            .build());
+        }
+        return message;
     }
 
-    private GroupVerdicts.Election election(GroupAssessment assessment, Optional<BrokerId> target, boolean mayLose) {
+    private ElectionForecast.Builder election(GroupAssessment assessment, Optional<BrokerId> target, boolean mayLose) {
+        ElectionForecast.Builder forecast = ElectionForecast.newBuilder();
         Decision<ElectMaster.Election> decision = elections.requested(assessment.group(), target, mayLose);
         if (decision instanceof Decision.Refused<ElectMaster.Election> refused) {
-            return new GroupVerdicts.Election(Optional.empty(), refused.message(), false);
+            return forecast.setObstacle(refused.message());
         }
         Decision.Accepted<ElectMaster.Election> accepted = (Decision.Accepted<ElectMaster.Election>) decision;
         Optional<BrokerId> winner = accepted.result().group().master();
         if (winner.isEmpty()) {
-            return new GroupVerdicts.Election(
-                    winner, EligibilityReport.nobodyIn(assessment.group(), assessment.live()), false);
+            return forecast.setObstacle(EligibilityReport.nobodyIn(assessment.group(), assessment.live()));
         }
         boolean loses = accepted.records().stream()
                 .anyMatch(record -> record instanceof MetadataRecord.MasterChanged change
                         && (change.unclean() || assessment.lacksBacklog(winner.get())));
-        return new GroupVerdicts.Election(winner, "", loses);
+        return forecast.setWinner(id(winner)).setLoses(loses);
     }
 
     /** Why a group that needs an election has none yet, if it needs one. */
@@ -184,60 +194,115 @@ public final class GroupInspection {
                         leaseMs);
     }
 
-    private GroupDetails details(BrokerGroup group, ClusterMetadata state, GroupAssessment.Options options) {
+    private GroupDetails.Builder details(BrokerGroup group, ClusterMetadata state, GroupQuery query) {
         GroupAssessment assessment = assessor.assess(group);
-        LivenessView live = assessment.live();
-        List<GroupDetails.OfReplica> replicas = new ArrayList<>();
-        for (BrokerId id : group.replicas().keySet()) {
-            ReplicaKey key = new ReplicaKey(group.key(), id);
-            LivenessDetails life = liveness.lifeOf(key);
-            Optional<AgentStatus.Slave> asSlave = group.master()
-                    .flatMap(master -> agents.of(new ReplicaKey(group.key(), master)))
-                    .flatMap(said -> said.status().slaves().stream()
-                            .filter(slave -> slave.id().equals(id))
-                            .findFirst());
-            replicas.add(new GroupDetails.OfReplica(
-                    group.replicas().get(id),
-                    live.of(id),
-                    life.haAddress(),
-                    life.confirmOffset(),
-                    life.timeoutMs(),
-                    life.through(),
-                    assessment.whyNotElectable(id),
-                    whyNotInSync(group, id, live.isAlive(id)),
-                    agents.of(key),
-                    asSlave,
-                    group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs()),
-                    problems.copiesOf(key),
-                    agents.unfit(key),
-                    assessment.lacksBacklog(id),
-                    liveness.zoneOf(key),
-                    live.isAlive(id) && agents.registeredMs(key) > 0
-                            ? agents.registeredMs(key) + live.of(id).silentMs()
-                            : 0));
+        Explanation trouble = whyNoMaster(group, assessment.live());
+        GroupDetails.Builder message = GroupDetails.newBuilder()
+                .setGroup(StateMessages.of(group.key()))
+                .setMaster(id(group.master()))
+                .setMasterEpoch(group.masterEpoch())
+                .addAllSyncStateSet(ids(group.syncStateSet().members()))
+                .setSyncStateSetEpoch(group.syncStateSet().epoch())
+                .setEverElected(group.everElected())
+                .setLeaseLeftMs(leases.leftMs(group, clock.nowMs()))
+                .setLeaseGivenBack(leases.table().isGivenBack(group))
+                .setTrouble(trouble.text())
+                .setTroubleReason(StateMessages.of(trouble))
+                .setAssessment(verdicts(assessment, query.options()));
+        group.replicas().values().forEach(replica -> message.addReplicas(details(assessment, replica)));
+        group.losses().forEach(loss -> message.addLosses(StateMessages.of(loss)));
+        state.pauseOf(group).map(StateMessages::of).ifPresent(message::setPause);
+        new SurvivalRules(assessment, id -> durabilityOf(group, id), liveness.zonesOf(group), controllerPlacement.get())
+                .verdicts()
+                .forEach(survival -> message.addSurvives(StateMessages.of(survival)));
+        Flapping flapping = elections.flappingOf(group.key());
+        if (flapping.elections() > 0) {
+            message.setFlapping(StateMessages.of(flapping));
         }
-        return new GroupDetails(
-                group,
-                leases.leftMs(group, clock.nowMs()),
-                leases.table().isGivenBack(group),
-                whyNoMaster(group, live),
-                replicas,
-                problems.find(group, clock.nowMs()),
-                state.pauseOf(group),
-                new SurvivalRules(
-                                group,
-                                live,
-                                id -> durabilityOf(group, id),
-                                elections.policy() instanceof UncleanPolicy,
-                                liveness.zonesOf(group),
-                                controllerPlacement.get())
-                        .verdicts(),
-                elections.flappingOf(group.key()),
-                Optional.of(verdicts(assessment, options)));
+        Lifecycle lifecycle = state.lifecycleOf(group.key());
+        if (lifecycle.phase() != Lifecycle.Phase.SERVING) {
+            message.setLifecycle(StateMessages.of(group.key(), lifecycle));
+        }
+        Optional<GroupProblem> worst = problems.find(group, clock.nowMs());
+        worst.flatMap(query.explainer()::explain).ifPresent(message::setProblem);
+        worst.flatMap(GroupProblem::ofReplicas)
+                .flatMap(query.explainer()::explain)
+                .ifPresent(message::setReplicaProblem);
+        return message;
+    }
+
+    private ReplicaDetails.Builder details(GroupAssessment assessment, Replica replica) {
+        BrokerGroup group = assessment.group();
+        BrokerId id = replica.id();
+        ReplicaKey key = new ReplicaKey(group.key(), id);
+        ReplicaReport report = assessment.live().of(id);
+        LivenessDetails life = liveness.lifeOf(key);
+        Explanation notElectable = assessment.whyNotElectable(id);
+        Explanation notInSync = whyNotInSync(group, id, report.alive());
+        ReplicaDetails.Builder message = ReplicaDetails.newBuilder()
+                .setBrokerId(id.value())
+                .setAddress(replica.address())
+                .setHaAddress(life.haAddress())
+                .setAgent(replica.agent())
+                .setAlive(report.alive())
+                .setSilentMs(report.silentMs())
+                .setTimeoutMs(life.timeoutMs())
+                .setLastEpoch(report.epoch())
+                .setMaxOffset(report.maxOffset())
+                .setKnownMaxOffset(LossAccounting.knownEnd(replica, report))
+                .setConfirmOffset(life.confirmOffset())
+                .setPriority(report.priority())
+                .setLearner(report.fitness() == Fitness.LEARNER)
+                .setZone(liveness.zoneOf(key))
+                .setNotElectable(notElectable.text())
+                .setNotElectableReason(StateMessages.of(notElectable))
+                .setNotInSync(notInSync.text())
+                .setNotInSyncReason(StateMessages.of(notInSync))
+                .addAllRejectedCopies(problems.copiesOf(key))
+                .setUnfit(agents.unfit(key))
+                .setDrained(replica.drained())
+                .setDrainedAtWallMs(replica.drainedAtWallMs())
+                .setLacksBacklog(assessment.lacksBacklog(id))
+                .setLag(StateMessages.of(group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs())));
+        if (report.alive() && agents.registeredMs(key) > 0) {
+            message.setRegisteredMs(agents.registeredMs(key) + report.silentMs());
+        }
+        StateMessages.ifKnown(report.candidacy().minOffset(), message::setMinOffset);
+        life.through().forEach(node -> message.addHeardThrough(node.value()));
+        agents.roleOf(key).ifPresent(role -> message.setRole(AgentRole.valueOf(role.name())));
+        agents.of(key).ifPresent(status -> addStatus(message, status));
+        agents.asSlave(group, id).ifPresent(slave -> message.setLagKnown(true)
+                .setLagBytes(slave.getLagBytes())
+                .setLagMs(slave.getLagMs())
+                .setConnectedToMaster(slave.getConnected()));
+        return message;
+    }
+
+    private static void addStatus(ReplicaDetails.Builder message, AgentStatus status) {
+        message.setLeaseRemainingMs(status.getLeaseRemainingMs())
+                .setFencings(status.getFencings())
+                .setServesTruncations(message.getAlive() && status.hasTruncations())
+                .setBrokerVersion(status.getBrokerVersion())
+                .setBrokerVersionWarning(status.getBrokerVersionWarning())
+                .setCertificateExpiryMs(status.getCertificateExpiryMs())
+                .setCutOff(status.getCutOff());
+        if (status.hasDurability()) {
+            message.setDurability(status.getDurability());
+        }
+        if (status.hasLogComparison()) {
+            message.setLogComparison(status.getLogComparison());
+        }
     }
 
     private Optional<Durability> durabilityOf(BrokerGroup group, BrokerId id) {
         return agents.of(new ReplicaKey(group.key(), id))
-                .flatMap(agent -> agent.status().durability());
+                .filter(AgentStatus::hasDurability)
+                .map(AgentStatus::getDurability)
+                .map(settings -> new Durability(
+                        settings.getAllAck(),
+                        settings.getSyncFlush(),
+                        settings.getMinInSyncReplicas(),
+                        settings.getInSyncReplicas(),
+                        settings.getUnreplicatedFeaturesList()));
     }
 }

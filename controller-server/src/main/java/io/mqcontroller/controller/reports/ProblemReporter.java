@@ -1,13 +1,16 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.proto.controller.GroupProblems;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,14 +48,16 @@ public final class ProblemReporter implements Supplier<ProblemReport> {
         return report;
     }
 
-    /** Whether this counts as a problem here. */
-    public boolean counts(GroupProblem problem) {
+    private boolean counts(GroupProblem problem) {
         return problem.reason() != Reason.ONE_REPLICA
                 || !expectsOneReplica.test(problem.group().key());
     }
 
-    public ExplainedProblem explain(GroupProblem problem) {
-        return ProblemWords.explain(problem, sinceWallMs(problem));
+    /** @param site address of the HTTP port, which has the runbooks; empty gives only their paths */
+    public ProblemExplainer explainer(String site) {
+        return problem -> Optional.of(problem)
+                .filter(this::counts)
+                .map(counted -> ProblemWords.explain(counted, sinceWallMs(counted), site));
     }
 
     private ProblemReport of(ControllerView now) {
@@ -61,13 +66,11 @@ public final class ProblemReporter implements Supplier<ProblemReport> {
         Map<GroupKey, ProblemReport.Noted> noted = new LinkedHashMap<>();
         problems.forEach(problem ->
                 noted.put(problem.group().key(), new ProblemReport.Noted(problem.reason(), sinceWallMs(problem))));
-        return new ProblemReport(
-                ProblemSentence.of(now, problems, this::sinceWallMs),
-                noted,
-                problems.stream()
-                        .limit(ProblemReport.MAX_EXPLAINED)
-                        .map(this::explain)
-                        .toList());
+        GroupProblems.Builder summary = ProblemSentence.of(now, problems, this::sinceWallMs);
+        problems.stream()
+                .limit(ProblemReport.MAX_EXPLAINED)
+                .forEach(problem -> summary.addWorst(ProblemWords.explain(problem, sinceWallMs(problem), "")));
+        return new ProblemReport(summary.build(), noted);
     }
 
     /** To whole seconds: a page that shows it must not change each time the clocks are compared. */

@@ -1,7 +1,6 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.ControllerView;
-import io.mqcontroller.controller.reports.ProblemReport.Summary;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
@@ -9,6 +8,7 @@ import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.controller.state.GroupProblem.Severity;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.proto.config.Plural;
+import io.mqcontroller.proto.controller.GroupProblems;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
@@ -21,7 +21,8 @@ final class ProblemSentence {
     private ProblemSentence() {}
 
     /** @param problems the worst first */
-    static Summary of(ControllerView view, List<GroupProblem> problems, ToLongFunction<GroupProblem> sinceWallMs) {
+    static GroupProblems.Builder of(
+            ControllerView view, List<GroupProblem> problems, ToLongFunction<GroupProblem> sinceWallMs) {
         int groups = view.metadata().groups().size();
         if (view.leader().isEmpty() && !view.leading()) {
             return summary(
@@ -48,7 +49,7 @@ final class ProblemSentence {
         return summary(worst.name(), worst.severity(), text, since, affected.size(), groups, problems);
     }
 
-    private static Summary summary(
+    private static GroupProblems.Builder summary(
             String code,
             Severity severity,
             String text,
@@ -58,16 +59,16 @@ final class ProblemSentence {
             List<GroupProblem> problems) {
         int[] counts = new int[Severity.values().length];
         problems.forEach(problem -> counts[problem.reason().effect().severity().ordinal()]++);
-        return new Summary(
-                code,
-                severity,
-                text,
-                sinceWallMs,
-                affected,
-                groups,
-                counts[Severity.CRITICAL.ordinal()],
-                counts[Severity.WARNING.ordinal()],
-                counts[Severity.INFO.ordinal()]);
+        return GroupProblems.newBuilder()
+                .setCode(code)
+                .setSeverity(severity.code())
+                .setText(text)
+                .setSinceWallMs(sinceWallMs)
+                .setAffected(affected)
+                .setGroups(groups)
+                .setCritical(counts[Severity.CRITICAL.ordinal()])
+                .setWarning(counts[Severity.WARNING.ordinal()])
+                .setInfo(counts[Severity.INFO.ordinal()]);
     }
 
     private static String what(Effect effect, List<GroupProblem> affected) {

@@ -2,15 +2,13 @@ package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.decide.UncleanPolicy;
-import io.mqcontroller.controller.reports.ExplainedProblem.Kind;
-import io.mqcontroller.controller.reports.ExplainedProblem.Mentioned;
-import io.mqcontroller.controller.reports.ExplainedProblem.Step;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.proto.controller.ProblemStep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,28 +38,36 @@ final class ProblemWords {
         name = quoted(group.key().toString());
     }
 
-    static ExplainedProblem explain(GroupProblem problem, long sinceWallMs) {
-        return new ProblemWords(problem).explained(sinceWallMs);
+    /** The text begins with the group's name. The steps are in order of the harm that they can do. */
+    static io.mqcontroller.proto.controller.GroupProblem explain(GroupProblem problem, long sinceWallMs, String site) {
+        ProblemWords words = new ProblemWords(problem);
+        BrokerGroup group = problem.group();
+        Collection<BrokerId> mentioned = words.mentioned();
+        var message = io.mqcontroller.proto.controller.GroupProblem.newBuilder()
+                .setGroup(StateMessages.of(group.key()))
+                .setCode(problem.reason().name())
+                .setSeverity(problem.reason().effect().severity().code())
+                .setSinceWallMs(sinceWallMs)
+                .setText(group.key() + " " + words.text(mentioned))
+                .addAllSteps(words.steps(mentioned))
+                .setRunbook(site + RUNBOOKS + words.runbook())
+                .setMaster(StateMessages.id(group.master()))
+                .addAllSyncStateSet(StateMessages.ids(group.syncStateSet().members()));
+        mentioned.forEach(id -> message.addReplicasBuilder()
+                .setBrokerId(id.value())
+                .setAddress(group.replicas().get(id).address())
+                .setAlive(problem.live().isAlive(id))
+                .setInSync(group.syncStateSet().contains(id)));
+        return message.build();
     }
 
-    private ExplainedProblem explained(long sinceWallMs) {
-        Collection<BrokerId> mentioned = mentioned();
-        return new ExplainedProblem(
-                group.key(),
-                problem.reason(),
-                sinceWallMs,
-                group.key() + " " + text(mentioned),
-                group.master(),
-                List.copyOf(group.syncStateSet().members()),
-                mentioned.stream()
-                        .map(id -> new Mentioned(
-                                id,
-                                group.replicas().get(id).address(),
-                                problem.live().isAlive(id),
-                                group.syncStateSet().contains(id)))
-                        .toList(),
-                steps(mentioned),
-                RUNBOOKS + runbook());
+    private static ProblemStep step(StepKind kind, String text, String command, String risk) {
+        return ProblemStep.newBuilder()
+                .setCode(kind.name())
+                .setText(text)
+                .setCommand(command)
+                .setRisk(risk)
+                .build();
     }
 
     private Collection<BrokerId> mentioned() {
@@ -130,10 +136,10 @@ final class ProblemWords {
                 + (open.size() == 1 ? "" : " (the newest of " + open.size() + " open losses)");
     }
 
-    private List<Step> afterLoss(Collection<BrokerId> holders) {
-        List<Step> steps = new ArrayList<>();
-        steps.add(new Step(
-                Kind.LIST_TRUNCATED,
+    private List<ProblemStep> afterLoss(Collection<BrokerId> holders) {
+        List<ProblemStep> steps = new ArrayList<>();
+        steps.add(step(
+                StepKind.LIST_TRUNCATED,
                 "Check what was lost, and which replica has saved it.",
                 "mqctl group truncated list " + name,
                 ""));
@@ -142,14 +148,14 @@ final class ProblemWords {
                 holders.stream().filter(id -> !problem.live().isAlive(id)).toList());
         if (group.losses().stream()
                 .anyMatch(loss -> loss.isOpen() && loss.truncation().isPresent())) {
-            steps.add(new Step(
-                    Kind.RESEND_TRUNCATED,
+            steps.add(step(
+                    StepKind.RESEND_TRUNCATED,
                     "Resend the saved messages to the current master.",
                     "mqctl group truncated resend " + name + " --yes",
                     "Consumers receive the messages out of order, and may receive some twice."));
         }
-        steps.add(new Step(
-                Kind.DISMISS_LOSS,
+        steps.add(step(
+                StepKind.DISMISS_LOSS,
                 "Only if the messages are not needed or cannot be recovered: dismiss the loss.",
                 "mqctl group truncated dismiss " + name + " --yes",
                 "The messages are not delivered, and their saved copy expires."));
@@ -199,10 +205,10 @@ final class ProblemWords {
         return ids(ids) + (ids.size() == 1 ? " is" : " are");
     }
 
-    private List<Step> steps(Collection<BrokerId> mentioned) {
-        List<Step> steps = new ArrayList<>();
-        steps.add(new Step(
-                Kind.LOOK,
+    private List<ProblemStep> steps(Collection<BrokerId> mentioned) {
+        List<ProblemStep> steps = new ArrayList<>();
+        steps.add(step(
+                StepKind.LOOK,
                 "Check which replicas are alive and in sync, and what prevents an election.",
                 "mqctl group describe " + name,
                 ""));
@@ -218,8 +224,8 @@ final class ProblemWords {
             }
             case FAILOVER_PAUSED, ELECTIONS_PAUSED -> {
                 startAgain(steps, dead);
-                steps.add(new Step(
-                        Kind.RESUME_ELECTIONS,
+                steps.add(step(
+                        StepKind.RESUME_ELECTIONS,
                         "When the maintenance is over, resume automatic elections.",
                         problem.pause().orElseThrow().allGroups() ? "mqctl resume" : "mqctl resume " + name,
                         ""));
@@ -229,15 +235,15 @@ final class ProblemWords {
                 mentioned.stream()
                         .filter(problem.live()::isAlive)
                         .findFirst()
-                        .ifPresent(id -> steps.add(new Step(
-                                Kind.FORESEE_FIRST_ELECTION,
+                        .ifPresent(id -> steps.add(step(
+                                StepKind.FORESEE_FIRST_ELECTION,
                                 "If all replicas of the group are running, check what an election would lose now.",
                                 "mqctl group elect " + name + " --to " + id + " --dry-run",
                                 "")));
             }
             case LOG_DAMAGED ->
-                mentioned.forEach(id -> steps.add(new Step(
-                        Kind.REPAIR_LOG,
+                mentioned.forEach(id -> steps.add(step(
+                        StepKind.REPAIR_LOG,
                         "Have replica " + id + " replicate the corrupt range again, and check its disk.",
                         "mqctl group repair " + name + " --id " + id,
                         "")));
@@ -248,31 +254,34 @@ final class ProblemWords {
             case TOO_FEW_IN_SYNC, TOO_FEW_AFTER_FAILOVER -> {
                 startAgain(steps, dead);
                 if (mentioned.isEmpty()) {
-                    steps.add(new Step(
-                            Kind.ADD_REPLICA,
+                    steps.add(step(
+                            StepKind.ADD_REPLICA,
                             "Start another broker with the same brokerClusterName and brokerName, and an empty store.",
                             "",
                             ""));
                 }
             }
             case ONE_REPLICA -> {
-                steps.add(new Step(
-                        Kind.ADD_REPLICA,
+                steps.add(step(
+                        StepKind.ADD_REPLICA,
                         "Start a second broker with the same brokerClusterName and brokerName, and an empty store.",
                         "",
                         ""));
-                steps.add(new Step(
-                        Kind.EXPECT_ONE_REPLICA,
+                steps.add(step(
+                        StepKind.EXPECT_ONE_REPLICA,
                         "If one replica is intended, declare that to clear this problem.",
                         "mqctl group expect " + name + " --replicas 1",
                         ""));
             }
             case STORE_REJECTS_WRITES, DISK_NEARLY_FULL ->
-                steps.add(new Step(
-                        Kind.FREE_DISK_SPACE, "Free or add disk space on each replica, and check the disks.", "", ""));
+                steps.add(step(
+                        StepKind.FREE_DISK_SPACE,
+                        "Free or add disk space on each replica, and check the disks.",
+                        "",
+                        ""));
             case IDENTITY_CONFLICT ->
-                steps.add(new Step(
-                        Kind.STOP_COPY,
+                steps.add(step(
+                        StepKind.STOP_COPY,
                         "Stop the rejected broker, and keep its store: it may hold messages that no replica has.",
                         "",
                         ""));
@@ -283,46 +292,46 @@ final class ProblemWords {
         return steps;
     }
 
-    private void startAgain(List<Step> steps, Collection<BrokerId> dead) {
+    private void startAgain(List<ProblemStep> steps, Collection<BrokerId> dead) {
         if (!dead.isEmpty()) {
             String where = dead.stream()
                     .map(id -> id + " at " + group.replicas().get(id).address())
                     .collect(Collectors.joining(", "));
-            steps.add(new Step(
-                    Kind.START_REPLICAS,
+            steps.add(step(
+                    StepKind.START_REPLICAS,
                     (dead.size() == 1 ? "Restart broker " : "Restart brokers ") + where + ".",
                     "",
                     ""));
         }
     }
 
-    private void remove(List<Step> steps, Collection<BrokerId> dead) {
-        dead.forEach(id -> steps.add(new Step(
-                Kind.REMOVE_REPLICA,
+    private void remove(List<ProblemStep> steps, Collection<BrokerId> dead) {
+        dead.forEach(id -> steps.add(step(
+                StepKind.REMOVE_REPLICA,
                 "Only if replica " + id + " is lost permanently: remove it, or start an empty broker in its place.",
                 "mqctl group clean " + name + " " + id + " --yes",
                 "Messages that only this replica has are lost. The replica cannot return under the same id.")));
     }
 
-    private void afterLossOfAll(List<Step> steps) {
+    private void afterLossOfAll(List<ProblemStep> steps) {
         Candidates candidates = new Candidates(group, problem.live());
         if (UncleanPolicy.leastLoss(group, problem.live())
                 .filter(id -> !candidates.isClean(id))
                 .isPresent()) {
-            steps.add(new Step(
-                    Kind.FORESEE_UNCLEAN_ELECTION,
+            steps.add(step(
+                    StepKind.FORESEE_UNCLEAN_ELECTION,
                     "Check what an unclean election of this group would lose.",
                     "mqctl group elect " + name + " --unclean --dry-run",
                     ""));
-            steps.add(new Step(
-                    Kind.ELECT_WITH_LOSS,
+            steps.add(step(
+                    StepKind.ELECT_WITH_LOSS,
                     "Only if all in-sync replicas are lost permanently: elect the best live replica.",
                     "mqctl group elect " + name + " --unclean --yes",
                     "Acknowledged messages that the new master lacks are lost."));
         }
         if (group.replicas().keySet().stream().noneMatch(problem.live()::isAlive)) {
-            steps.add(new Step(
-                    Kind.REMOVE_GROUP,
+            steps.add(step(
+                    StepKind.REMOVE_GROUP,
                     "Only if the group is no longer needed: remove it.",
                     "mqctl group clean " + name + " --all --yes",
                     "The controllers delete their record of the group permanently."));

@@ -1,8 +1,6 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveLag.Source;
 import io.mqcontroller.controller.liveness.AgentStatuses;
@@ -11,6 +9,7 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -84,25 +83,26 @@ public final class SlaveLags {
     /** The lag of a slave. */
     SlaveLag of(BrokerGroup group, BrokerId id, long nowMs) {
         SlaveLag byHeartbeats = byHeartbeats(group, id, nowMs);
-        Optional<GroupDetails.OfAgent> agent = group.master()
-                .flatMap(master -> agents.of(new ReplicaKey(group.key(), master)))
-                .filter(said -> said.role() == AgentRole.MASTER);
-        if (agent.isEmpty()) {
+        Optional<AgentRole> role = group.master().flatMap(master -> agents.roleOf(new ReplicaKey(group.key(), master)));
+        if (!role.equals(Optional.of(AgentRole.MASTER))) {
             return byHeartbeats;
         }
         // The agent lists the slaves that have a connection.
-        Optional<AgentStatus.Slave> seen = agent.get().status().slaves().stream()
-                .filter(slave -> slave.id().equals(id))
-                .findFirst();
+        Optional<SlaveStatus> seen = agents.asSlave(group, id);
         if (seen.isEmpty()) {
             return byHeartbeats.from(Source.NOT_CONNECTED);
         }
-        AgentStatus.Slave slave = seen.get();
-        Source source = slave.connected() ? Source.CONNECTED : Source.NOT_CONNECTED;
-        boolean contradicted = byHeartbeats.aheadBytes() > 0 || byHeartbeats.ms() - slave.lagMs() > CONTRADICTION_MS;
+        SlaveStatus slave = seen.get();
+        Source source = slave.getConnected() ? Source.CONNECTED : Source.NOT_CONNECTED;
+        boolean contradicted = byHeartbeats.aheadBytes() > 0 || byHeartbeats.ms() - slave.getLagMs() > CONTRADICTION_MS;
         return contradicted
                 ? byHeartbeats.from(source)
-                : new SlaveLag(slave.lagBytes(), slave.lagMs(), slave.lagMessages(), 0, source);
+                : new SlaveLag(
+                        slave.getLagBytes(),
+                        slave.getLagMs(),
+                        slave.hasLagMessages() ? slave.getLagMessages() : -1,
+                        0,
+                        source);
     }
 
     private SlaveLag byHeartbeats(BrokerGroup group, BrokerId id, long nowMs) {

@@ -8,6 +8,7 @@ import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.Survival;
+import io.mqcontroller.wire.json.DurabilityView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,47 +60,7 @@ public final class DurabilityReports {
         return "allAckInSyncStateSet=" + settings.getAllAck()
                 + (settings.getAllAck() ? "" : ", inSyncReplicas=" + settings.getInSyncReplicas())
                 + ", minInSyncReplicas=" + settings.getMinInSyncReplicas() + ", flushDiskType="
-                + flushDiskType(settings);
-    }
-
-    private static String flushDiskType(DurabilitySettings settings) {
-        return settings.getSyncFlush() ? "SYNC_FLUSH" : "ASYNC_FLUSH";
-    }
-
-    static Map<String, Object> fields(DurabilitySettings settings) {
-        return Report.object(
-                "allAckInSyncStateSet",
-                settings.getAllAck(),
-                "inSyncReplicas",
-                settings.getInSyncReplicas(),
-                "minInSyncReplicas",
-                settings.getMinInSyncReplicas(),
-                "flushDiskType",
-                flushDiskType(settings),
-                "cleanFileForciblyEnable",
-                settings.getCleanForcibly(),
-                "fileReservedTime",
-                settings.getFileReservedHours(),
-                "masterLeaseMode",
-                settings.getLeaseMode(),
-                "resendTruncatedMessages",
-                settings.getResendTruncated(),
-                "warnings",
-                settings.getWarningsList());
-    }
-
-    static Map<String, Object> fields(Survival survival) {
-        return Report.object(
-                "failure",
-                lower(survival.getFailure()),
-                "verdict",
-                lower(survival.getVerdict()),
-                "obstacles",
-                survival.getObstaclesList(),
-                "settings",
-                survival.getSettingsList(),
-                "text",
-                survival.getText());
+                + DurabilityView.flushDiskType(settings);
     }
 
     private static String lower(String code) {

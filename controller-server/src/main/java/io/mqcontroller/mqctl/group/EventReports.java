@@ -7,6 +7,7 @@ import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
+import io.mqcontroller.wire.json.JsonView;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -39,6 +40,28 @@ public final class EventReports {
     /** For example {@code admin (certificate) 10.0.0.9:33566}, or only the address. */
     private static final Pattern CALLER = Pattern.compile("(?:(.+) \\([a-z]+\\) )?(.+):[0-9]+");
 
+    private static final JsonView<Event> JSON = JsonView.of(Event.getDefaultInstance())
+            .rename("kind", "event")
+            .rename("brokerId", "replica")
+            .time("atWallMs", "time")
+            .group("group", Event::getGroup)
+            .nullIfEmpty(
+                    "cluster",
+                    "group",
+                    "masterBefore",
+                    "master",
+                    "replica",
+                    "controller",
+                    "askedBy",
+                    "what",
+                    "key",
+                    "causeCode")
+            .nullUnless(event -> event.getKind() == EventKind.LEADER_CHANGED, "leader")
+            .nullUnless(
+                    event -> ROLES.contains(event.getKind()) && event.hasGroup(), "masterEpoch", "syncStateSetEpoch")
+            .nullUnless(event -> !event.getKey().isEmpty(), "valueBefore", "value")
+            .omit("ordinal", "decidedHere");
+
     private EventReports() {}
 
     /**
@@ -62,7 +85,7 @@ public final class EventReports {
             if (inputs) {
                 event.getInputsList().forEach(input -> table.row("", "", "", "", "  " + input, "", ""));
             }
-            fields.add(fields(event));
+            fields.add(JSON.fields(event));
         }
         return reportOf(events, table).field("events", fields);
     }
@@ -107,7 +130,7 @@ public final class EventReports {
         String time = timeOf(event, zone).shown() + "  ";
         Cell sentence = sentence(event);
         return new Report("Event")
-                .field("event", fields(event))
+                .field("event", JSON.fields(event))
                 .line(new Cell(time + sentence.shown(), time + sentence.plain(), Tone.NONE));
     }
 
@@ -215,71 +238,5 @@ public final class EventReports {
 
     private static String set(List<Long> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]"));
-    }
-
-    private static Object fields(Event event) {
-        boolean ofLeader = event.getKind() == EventKind.LEADER_CHANGED;
-        boolean ofRoles = ROLES.contains(event.getKind()) && event.hasGroup();
-        return Report.object(
-                "index",
-                event.getIndex(),
-                "event",
-                event.getKind().name().toLowerCase(Locale.ROOT),
-                "time",
-                event.getAtWallMs() == 0
-                        ? null
-                        : Instant.ofEpochMilli(event.getAtWallMs()).toString(),
-                "term",
-                event.getTerm(),
-                "leader",
-                ofLeader ? event.getLeader() : null,
-                "cluster",
-                event.hasGroup() ? event.getGroup().getCluster() : null,
-                "group",
-                event.hasGroup() ? event.getGroup().getBrokerName() : null,
-                "masterBefore",
-                event.getMasterBefore() == 0 ? null : event.getMasterBefore(),
-                "master",
-                event.getMaster() == 0 ? null : event.getMaster(),
-                "masterEpoch",
-                ofRoles ? event.getMasterEpoch() : null,
-                "syncStateSetBefore",
-                event.getSyncStateSetBeforeList(),
-                "syncStateSet",
-                event.getSyncStateSetList(),
-                "syncStateSetEpoch",
-                ofRoles ? event.getSyncStateSetEpoch() : null,
-                "cause",
-                event.getCause(),
-                "unclean",
-                event.getUnclean(),
-                "inputs",
-                event.getInputsList(),
-                "durationMs",
-                event.hasDurationMs() ? event.getDurationMs() : null,
-                "replica",
-                event.getBrokerId() == 0 ? null : event.getBrokerId(),
-                "controller",
-                orNull(event.getController()),
-                "askedBy",
-                orNull(event.getAskedBy()),
-                "what",
-                orNull(event.getWhat()),
-                "key",
-                orNull(event.getKey()),
-                "valueBefore",
-                event.getKey().isEmpty() ? null : event.getValueBefore(),
-                "value",
-                event.getKey().isEmpty() ? null : event.getValue(),
-                "causeCode",
-                orNull(event.getCauseCode()),
-                "detectionMs",
-                event.hasDetectionMs() ? event.getDetectionMs() : null,
-                "writesPausedMs",
-                event.hasWritesPausedMs() ? event.getWritesPausedMs() : null);
-    }
-
-    private static String orNull(String text) {
-        return text.isEmpty() ? null : text;
     }
 }

@@ -14,7 +14,6 @@ import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.ReplicaDetails;
-import io.mqcontroller.proto.controller.SlaveLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -129,7 +128,7 @@ public final class GroupReports {
                     drained(group),
                     group.hasProblem() ? Problems.since(group.getProblem().getSinceWallMs()) : Table.NOTHING,
                     problem(group));
-            fields.add(fields(group));
+            fields.add(GroupJson.fields(group));
         }
         return new Report("Groups").field("groups", fields).table(table);
     }
@@ -184,7 +183,7 @@ public final class GroupReports {
 
     public static Report describe(GroupDetails group) {
         State state = stateOf(group);
-        Report report = new Report("Group").field("group", fields(group));
+        Report report = new Report("Group").field("group", GroupJson.fields(group));
         report.line(headline(group, state));
         report.line("master " + (group.getMaster() == 0 ? "none" : group.getMaster()) + " under masterEpoch "
                 + group.getMasterEpoch() + "; SyncStateSet " + setOf(group) + " under syncStateSetEpoch "
@@ -369,7 +368,7 @@ public final class GroupReports {
         return new Cell((down ? "down" : role) + traits, role + traits, Tone.NONE);
     }
 
-    private static String roleOf(GroupDetails group, ReplicaDetails replica) {
+    static String roleOf(GroupDetails group, ReplicaDetails replica) {
         if (replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED) {
             return replica.getRole().name().toLowerCase(Locale.ROOT);
         }
@@ -378,146 +377,5 @@ public final class GroupReports {
 
     private static String yesOrNo(boolean truth) {
         return truth ? "yes" : "no";
-    }
-
-    private static Object fields(GroupDetails group) {
-        List<Object> replicas = new ArrayList<>();
-        group.getReplicasList().forEach(replica -> replicas.add(fields(group, replica)));
-        return Report.object(
-                "cluster",
-                group.getGroup().getCluster(),
-                "group",
-                group.getGroup().getBrokerName(),
-                "state",
-                stateOf(group).name().toLowerCase(Locale.ROOT),
-                "master",
-                group.getMaster() == 0 ? null : group.getMaster(),
-                "masterEpoch",
-                group.getMasterEpoch(),
-                "syncStateSet",
-                group.getSyncStateSetList(),
-                "syncStateSetEpoch",
-                group.getSyncStateSetEpoch(),
-                "everElected",
-                group.getEverElected(),
-                "leaseLeftMs",
-                group.getLeaseLeftMs(),
-                "leaseGivenBack",
-                group.getLeaseGivenBack(),
-                "trouble",
-                group.getTrouble().isEmpty() ? null : group.getTrouble(),
-                "replicas",
-                replicas,
-                "problem",
-                group.hasProblem() ? Problems.fields(group.getProblem()) : null,
-                "losses",
-                Loss.recordedIn(group).stream().map(Loss::fields).toList(),
-                "pause",
-                group.hasPause() ? Pauses.fields(group.getPause()) : null,
-                "survives",
-                group.getSurvivesList().stream().map(DurabilityReports::fields).toList(),
-                "flapping",
-                group.hasFlapping() ? fields(group.getFlapping()) : null,
-                "acceptsWrites",
-                group.getAssessment().getAcceptsWrites(),
-                "problems",
-                List.copyOf(group.getAssessment().getProblemsList()),
-                "successors",
-                group.getAssessment().getSuccessorsList(),
-                "phase",
-                Phases.code(group.getLifecycle()),
-                "differingSettings",
-                List.copyOf(SettingDifferences.in(group).keySet()));
-    }
-
-    private static Object fields(Flapping flapping) {
-        return Report.object(
-                "flapping",
-                flapping.getFlapping(),
-                "elections",
-                flapping.getElections(),
-                "windowMs",
-                flapping.getWindowMs(),
-                "backoffMs",
-                flapping.getBackoffMs());
-    }
-
-    private static Object fields(GroupDetails group, ReplicaDetails replica) {
-        boolean slave = replica.getBrokerId() != group.getMaster();
-        SlaveLag lag = slave ? SlaveLagText.of(group, replica) : SlaveLag.getDefaultInstance();
-        return Report.object(
-                "id",
-                replica.getBrokerId(),
-                "address",
-                replica.getAddress(),
-                "haAddress",
-                replica.getHaAddress().isEmpty() ? null : replica.getHaAddress(),
-                "agent",
-                replica.getAgent(),
-                "role",
-                roleOf(group, replica),
-                "drained",
-                replica.getDrained(),
-                "zone",
-                replica.getZone().isEmpty() ? null : replica.getZone(),
-                "inSync",
-                group.getSyncStateSetList().contains(replica.getBrokerId()),
-                "alive",
-                replica.getAlive(),
-                "heartbeatAgeMs",
-                replica.getSilentMs() < 0 ? null : replica.getSilentMs(),
-                "heardThrough",
-                replica.getHeardThroughList(),
-                "timeoutMs",
-                replica.getTimeoutMs(),
-                "lastEpoch",
-                replica.getLastEpoch(),
-                "minOffset",
-                replica.hasMinOffset() ? replica.getMinOffset() : null,
-                "lacksBacklog",
-                replica.getLacksBacklog(),
-                "maxOffset",
-                replica.getMaxOffset(),
-                "confirmOffset",
-                replica.getConfirmOffset(),
-                "priority",
-                replica.getPriority(),
-                "leaseRemainingMs",
-                replica.getAgent() ? replica.getLeaseRemainingMs() : null,
-                "fencings",
-                replica.getAgent() ? replica.getFencings() : null,
-                "lagBytes",
-                lag.hasBytes() ? lag.getBytes() : null,
-                "lagMs",
-                lag.hasMs() ? lag.getMs() : null,
-                "lagMessages",
-                lag.hasMessages() ? lag.getMessages() : null,
-                "aheadBytes",
-                lag.getAheadBytes() > 0 ? lag.getAheadBytes() : null,
-                "connectedToMaster",
-                connected(lag),
-                "notElectable",
-                replica.getNotElectable().isEmpty() ? null : replica.getNotElectable(),
-                "notInSync",
-                replica.getNotInSync().isEmpty() ? null : replica.getNotInSync(),
-                "unfit",
-                replica.getUnfit().isEmpty() ? null : replica.getUnfit(),
-                "rejectedCopies",
-                replica.getRejectedCopiesList(),
-                "cutOff",
-                replica.getCutOff().isEmpty() ? null : replica.getCutOff(),
-                "durability",
-                replica.hasDurability() ? DurabilityReports.fields(replica.getDurability()) : null,
-                "drainedSince",
-                Problems.time(replica.getDrainedAtWallMs()));
-    }
-
-    /** Null where no agent of a master says so. */
-    private static Boolean connected(SlaveLag lag) {
-        return switch (lag.getSource()) {
-            case CONNECTED -> true;
-            case NOT_CONNECTED -> false;
-            default -> null;
-        };
     }
 }

@@ -60,7 +60,7 @@ public abstract class PauseCommand extends SessionCommand {
                     .getPause();
             session()
                     .print(new Report("Pause")
-                            .field("pause", Pauses.fields(pause))
+                            .field("pause", Pauses.JSON.fields(pause))
                             .line(Pauses.line(pause))
                             .line("A master that fails is not replaced until then, or until \"mqctl resume\"."));
             return ExitCode.OK.number();

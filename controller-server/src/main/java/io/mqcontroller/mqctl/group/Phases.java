@@ -1,14 +1,20 @@
 package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.mqctl.report.Problems;
-import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.GroupLifecycle;
+import io.mqcontroller.wire.json.JsonView;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Renders where a group stands between its addition and its retirement. */
 @NullMarked
 public final class Phases {
+
+    private static final JsonView<GroupLifecycle> JSON = JsonView.of(GroupLifecycle.getDefaultInstance())
+            .group("group", GroupLifecycle::getGroup)
+            .set("phase", Phases::code)
+            .time("sinceWallMs", "since")
+            .omit("by");
 
     private Phases() {}
 
@@ -38,10 +44,6 @@ public final class Phases {
     }
 
     static Map<String, Object> fields(GroupLifecycle lifecycle) {
-        return Report.object(
-                "cluster", lifecycle.getGroup().getCluster(),
-                "group", lifecycle.getGroup().getBrokerName(),
-                "phase", code(lifecycle),
-                "since", Problems.time(lifecycle.getSinceWallMs()));
+        return JSON.fields(lifecycle);
     }
 }

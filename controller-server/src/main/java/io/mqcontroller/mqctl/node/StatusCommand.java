@@ -15,6 +15,7 @@ import io.mqcontroller.proto.controller.NodeStatusReply;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
+import io.mqcontroller.wire.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,21 @@ import picocli.CommandLine.Command;
         name = "status",
         description = "Shows the most severe group problem, and the role, lag and health of each controller.")
 public final class StatusCommand extends SessionCommand {
+
+    private static final JsonView<FailedCheck> CHECK =
+            JsonView.of(FailedCheck.getDefaultInstance()).rename("name", "check");
+
+    private static final JsonView<NodeStatusReply> NODE = JsonView.of(NodeStatusReply.getDefaultInstance())
+            .rename("nodeId", "id")
+            .rename("softwareVersion", "version")
+            .rename("ownPart", "part")
+            .nullUnless(node -> node.getRole() == NodeRole.LEADER, "ready")
+            .nullIfEmpty("leader")
+            .set("failedChecks", node -> CHECK.fields(node.getFailedChecksList()))
+            .set("healthy", node -> node.getFailedChecksCount() == 0)
+            .set("answers", node -> true)
+            .omit("controllerCluster", "problems", "wallMs", "pause");
+
     @Override
     public Integer call() throws CallException {
         Controllers controllers = session().controllers();
@@ -93,8 +109,10 @@ public final class StatusCommand extends SessionCommand {
                         cluster.leader().map(NodeStatusReply::getNodeId).orElse(null))
                 .field("health", cluster.health().name().toLowerCase(Locale.ROOT))
                 .field("controllers", nodes)
-                .field("problems", cluster.problems().map(Problems::fields).orElse(null))
-                .field("pause", cluster.pause().map(Pauses::fields).orElse(null));
+                .field(
+                        "problems",
+                        cluster.problems().map(Problems.SUMMARY::fields).orElse(null))
+                .field("pause", cluster.pause().map(Pauses.JSON::fields).orElse(null));
         return report.table(table);
     }
 
@@ -180,50 +198,9 @@ public final class StatusCommand extends SessionCommand {
     }
 
     private static Map<String, Object> fields(String address, NodeStatusReply node, long lag) {
-        List<Object> failed = new ArrayList<>();
-        for (FailedCheck check : node.getFailedChecksList()) {
-            failed.add(Report.object("check", check.getName(), "message", check.getMessage()));
-        }
-        return Report.object(
-                "id",
-                node.getNodeId(),
-                "address",
-                address,
-                "answers",
-                true,
-                "version",
-                node.getSoftwareVersion(),
-                "part",
-                node.getOwnPart().name().toLowerCase(Locale.ROOT),
-                "role",
-                node.getRole().name().toLowerCase(Locale.ROOT),
-                "ready",
-                node.getRole() == NodeRole.LEADER ? node.getReady() : null,
-                "term",
-                node.getTerm(),
-                "leader",
-                node.getLeader().isEmpty() ? null : node.getLeader(),
-                "commitIndex",
-                node.getCommitIndex(),
-                "appliedIndex",
-                node.getAppliedIndex(),
-                "lagEntries",
-                lag,
-                "lastIndex",
-                node.getLastIndex(),
-                "durableIndex",
-                node.getDurableIndex(),
-                "snapshotIndex",
-                node.getSnapshotIndex(),
-                "storeBytes",
-                node.getStoreBytes(),
-                "diskFreeBytes",
-                node.getDiskFreeBytes(),
-                "uptimeMs",
-                node.getUptimeMs(),
-                "healthy",
-                failed.isEmpty(),
-                "failedChecks",
-                failed);
+        Map<String, Object> fields = NODE.fields(node);
+        fields.put("address", address);
+        fields.put("lagEntries", lag);
+        return fields;
     }
 }

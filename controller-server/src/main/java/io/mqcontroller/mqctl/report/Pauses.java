@@ -2,10 +2,14 @@ package io.mqcontroller.mqctl.report;
 
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.proto.controller.ElectionPause;
-import java.util.Map;
+import io.mqcontroller.wire.json.JsonView;
 
 /** Renders a pause of automatic elections. */
 public final class Pauses {
+    public static final JsonView<ElectionPause> JSON = JsonView.of(ElectionPause.getDefaultInstance())
+            .time("sinceWallMs", "since")
+            .time("untilWallMs", "until");
+
     private Pauses() {}
 
     public static Cell line(ElectionPause pause) {
@@ -17,19 +21,5 @@ public final class Pauses {
                                 ? ""
                                 : ": " + Cell.text(pause.getReason()).shown()),
                 Tone.WARNING);
-    }
-
-    public static Map<String, Object> fields(ElectionPause pause) {
-        return Report.object(
-                "allGroups",
-                pause.getAllGroups(),
-                "since",
-                Problems.time(pause.getSinceWallMs()),
-                "until",
-                Problems.time(pause.getUntilWallMs()),
-                "by",
-                pause.getBy(),
-                "reason",
-                pause.getReason());
     }
 }

@@ -4,17 +4,30 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.GroupProblems;
 import io.mqcontroller.proto.controller.ProblemStep;
+import io.mqcontroller.wire.json.JsonView;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Map;
 
 /** Renders what is wrong with groups as lines and fields. */
 public final class Problems {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm");
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+
+    private static final JsonView<ProblemStep> STEP =
+            JsonView.of(ProblemStep.getDefaultInstance()).nullIfEmpty("command", "risk");
+
+    public static final JsonView<GroupProblem> PROBLEM = JsonView.of(GroupProblem.getDefaultInstance())
+            .group("group", GroupProblem::getGroup)
+            .time("sinceWallMs", "since")
+            .set("steps", problem -> STEP.fields(problem.getStepsList()))
+            .omit("master", "syncStateSet", "replicas");
+
+    public static final JsonView<GroupProblems> SUMMARY = JsonView.of(GroupProblems.getDefaultInstance())
+            .time("sinceWallMs", "since")
+            .set("worst", problems -> PROBLEM.fields(problems.getWorstList()));
 
     private Problems() {}
 
@@ -65,67 +78,5 @@ public final class Problems {
             }
         }
         report.line("  " + ++number + ". Runbook: " + problem.getRunbook());
-    }
-
-    /** The summary, without single groups. */
-    public static Map<String, Object> fields(GroupProblems problems) {
-        return Report.object(
-                "code",
-                problems.getCode(),
-                "severity",
-                problems.getSeverity(),
-                "text",
-                problems.getText(),
-                "since",
-                time(problems.getSinceWallMs()),
-                "affected",
-                problems.getAffected(),
-                "groups",
-                problems.getGroups(),
-                "critical",
-                problems.getCritical(),
-                "warning",
-                problems.getWarning(),
-                "info",
-                problems.getInfo(),
-                "worst",
-                problems.getWorstList().stream().map(Problems::fields).toList());
-    }
-
-    public static Map<String, Object> fields(GroupProblem problem) {
-        return Report.object(
-                "cluster",
-                problem.getGroup().getCluster(),
-                "group",
-                problem.getGroup().getBrokerName(),
-                "code",
-                problem.getCode(),
-                "severity",
-                problem.getSeverity(),
-                "since",
-                time(problem.getSinceWallMs()),
-                "text",
-                problem.getText(),
-                "steps",
-                problem.getStepsList().stream().map(Problems::fields).toList(),
-                "runbook",
-                problem.getRunbook());
-    }
-
-    private static Map<String, Object> fields(ProblemStep step) {
-        return Report.object(
-                "code",
-                step.getCode(),
-                "text",
-                step.getText(),
-                "command",
-                step.getCommand().isEmpty() ? null : step.getCommand(),
-                "risk",
-                step.getRisk().isEmpty() ? null : step.getRisk());
-    }
-
-    /** A time as a field; null if it is not known. */
-    public static String time(long wallMs) {
-        return wallMs == 0 ? null : Instant.ofEpochMilli(wallMs).toString();
     }
 }

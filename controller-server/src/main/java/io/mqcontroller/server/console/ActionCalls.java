@@ -7,10 +7,11 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Drained;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.members.ControllerMembership;
@@ -125,8 +126,8 @@ final class ActionCalls {
                     Optional.empty(),
                     1);
             return service.groups(query).thenCompose(reply -> {
-                if (reply instanceof Reply.Done<GroupDetails.Page> page
-                        && page.value().groups().stream().anyMatch(ActionCalls::hasLivingMaster)) {
+                if (reply instanceof Reply.Done<GroupsReply> page
+                        && page.value().getGroupsList().stream().anyMatch(ActionCalls::hasLivingMaster)) {
                     return said(409, "the group has a live master; use a switchover to change it");
                 }
                 ElectMaster wanted = new ElectMaster(
@@ -138,10 +139,9 @@ final class ActionCalls {
         });
     }
 
-    private static boolean hasLivingMaster(GroupDetails details) {
-        return details.replicas().stream()
-                .anyMatch(replica -> details.group().isMaster(replica.replica().id())
-                        && replica.report().alive());
+    private static boolean hasLivingMaster(GroupDetails group) {
+        return group.getReplicasList().stream()
+                .anyMatch(replica -> replica.getBrokerId() == group.getMaster() && replica.getAlive());
     }
 
     private static String describe(Elected elected) {

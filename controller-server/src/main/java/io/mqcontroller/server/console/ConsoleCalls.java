@@ -1,15 +1,14 @@
 package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.server.http.HttpCall.Request;
 import io.mqcontroller.server.http.HttpPage.Answer;
 import io.mqcontroller.server.http.HttpStream.Outlet;
-import io.mqcontroller.server.messages.GroupDetailsAnswers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,13 +64,19 @@ final class ConsoleCalls {
         if (!request.method().equals("GET")) {
             return CompletableFuture.completedFuture(onlyReads());
         }
-        GroupQuery query = new GroupQuery(request.parameter("cluster"), request.parameter("name"), Optional.empty(), 1);
+        GroupQuery query = new GroupQuery(
+                request.parameter("cluster"),
+                request.parameter("name"),
+                Optional.empty(),
+                1,
+                GroupAssessment.Options.DEFAULT,
+                sources.problems().explainer(""));
         if (query.cluster().isEmpty() || query.brokerName().isEmpty()) {
             return CompletableFuture.completedFuture(said(400, "cluster and name are required"));
         }
         return sources.service()
                 .groups(query)
-                .thenCompose(reply -> reply instanceof Reply.NotLeader<GroupDetails.Page>
+                .thenCompose(reply -> reply instanceof Reply.NotLeader<GroupsReply>
                         ? sources.others().groups(requestOf(query)).thenApply(ConsoleCalls::answerOfLeader)
                         : CompletableFuture.supplyAsync(() -> answer(reply), thread));
     }
@@ -99,9 +104,9 @@ final class ConsoleCalls {
         return feed.history(key).thenApply(json -> new Answer(200, JSON, json));
     }
 
-    private Answer answer(Reply<GroupDetails.Page> reply) {
-        return reply instanceof Reply.Done<GroupDetails.Page> done
-                ? answer(GroupDetailsAnswers.of(done.value(), sources.problems(), ""))
+    private static Answer answer(Reply<GroupsReply> reply) {
+        return reply instanceof Reply.Done<GroupsReply> done
+                ? answer(done.value())
                 : said(503, "the controller cannot respond now; try again");
     }
 

@@ -19,21 +19,6 @@ final class ConsoleJson {
         void writeTo(JsonGenerator json) throws IOException;
     }
 
-    /** Writes one element of an array. */
-    @FunctionalInterface
-    interface ElementWriter<T> {
-        void write(JsonGenerator json, T element) throws IOException;
-    }
-
-    static <T> void writeArray(JsonGenerator json, String name, Iterable<T> elements, ElementWriter<T> writer)
-            throws IOException {
-        json.writeArrayFieldStart(name);
-        for (T element : elements) {
-            writer.write(json, element);
-        }
-        json.writeEndArray();
-    }
-
     static byte[] bytes(Content content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {

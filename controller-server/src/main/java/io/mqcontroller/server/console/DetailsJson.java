@@ -1,127 +1,135 @@
 package io.mqcontroller.server.console;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.Flapping;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.MessageLoss;
 import io.mqcontroller.proto.controller.Reason;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
-import io.mqcontroller.server.messages.ProblemAnswers;
-import java.io.IOException;
-import java.util.Locale;
+import io.mqcontroller.proto.controller.TruncatedTopic;
+import io.mqcontroller.proto.controller.TruncationSummary;
+import io.mqcontroller.wire.json.DurabilityView;
+import io.mqcontroller.wire.json.JsonTree;
+import io.mqcontroller.wire.json.JsonView;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Writes the details of a group, as the leader tells them, as JSON. */
+/** Lists where the console's JSON of a group's details differs from the leader's message. */
+@NullMarked
 final class DetailsJson {
+
+    private static final JsonView<DurabilitySettings> SETTINGS =
+            DurabilityView.create().omit("fileReservedTime", "warnings");
+
+    private static final JsonView<TruncatedTopic> TOPIC =
+            JsonView.of(TruncatedTopic.getDefaultInstance()).rename("topic", "name");
+
+    private static final JsonView<TruncationSummary> TAIL = JsonView.of(TruncationSummary.getDefaultInstance())
+            .rename("firstStoredWallMs", "firstStoredAt")
+            .rename("lastStoredWallMs", "lastStoredAt")
+            .set("topics", tail -> TOPIC.fields(tail.getTopicsList()))
+            .omit("id", "truncatedAtWallMs", "fromOffset", "firstEpoch", "lastEpoch", "bytes", "internalRecords")
+            .omit("acknowledged", "state");
+
+    private static final JsonView<MessageLoss> LOSS = JsonView.of(MessageLoss.getDefaultInstance())
+            .rename("brokerId", "replica")
+            .rename("atWallMs", "at")
+            .set("truncation", loss -> TAIL.fields(loss.getTruncation()))
+            .absentIfEmpty("truncation")
+            .omit("masterEpoch", "unclean", "text");
+
+    private static final JsonView<Flapping> FLAPPING =
+            JsonView.of(Flapping.getDefaultInstance()).omit("flapping");
+
+    private static final JsonView<SlaveLag> LAG = JsonView.of(SlaveLag.getDefaultInstance())
+            .absentIfEmpty("bytes", "ms", "messages", "aheadBytes")
+            .rename("bytes", "lagBytes")
+            .rename("ms", "lagMs")
+            .rename("messages", "lagMessages")
+            .rename("source", "connected")
+            .set("connected", lag -> lag.getSource() == LagSource.CONNECTED)
+            .absentUnless(
+                    lag -> lag.getSource() == LagSource.CONNECTED || lag.getSource() == LagSource.NOT_CONNECTED,
+                    "connected");
+
+    private static final JsonView<ReplicaDetails> REPLICA = JsonView.of(ReplicaDetails.getDefaultInstance())
+            .rename("brokerId", "id")
+            .rename("durability", "settings")
+            .set("settings", replica -> SETTINGS.fields(replica.getDurability()))
+            .set("settingWarnings", replica -> replica.getDurability().getWarningsList())
+            .set("notElectableReason", replica -> fields(replica.getNotElectableReason()))
+            .set("notInSyncReason", replica -> fields(replica.getNotInSyncReason()))
+            .absentUnless(replica -> isGiven(replica.getNotElectableReason()), "notElectableReason")
+            .absentUnless(replica -> isGiven(replica.getNotInSyncReason()), "notInSyncReason")
+            .absentUnless(ReplicaDetails::hasDurability, "settings", "settingWarnings")
+            .absentUnless(ReplicaDetails::hasMinOffset, "minOffset", "lacksBacklog")
+            .absentUnless(
+                    replica -> replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED,
+                    "role",
+                    "leaseRemainingMs",
+                    "fencings")
+            .omit(
+                    "lag",
+                    "lagKnown",
+                    "lagBytes",
+                    "lagMs",
+                    "connectedToMaster",
+                    "priority",
+                    "learner",
+                    "drained",
+                    "drainedAtWallMs")
+            .omit("zone", "unfit", "rejectedCopies", "cutOff", "logComparison", "knownMaxOffset", "servesTruncations")
+            .omit("brokerVersion", "brokerVersionWarning", "registeredMs", "certificateExpiryMs");
+
+    private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
+            .group("name", GroupDetails::getGroup)
+            .set("replicas", group -> group.getReplicasList().stream()
+                    .map(DetailsJson::fields)
+                    .toList())
+            .set("troubleReason", group -> fields(group.getTroubleReason()))
+            .set("problem", group -> ProblemJson.PROBLEM.fields(group.getProblem()))
+            .set("replicaProblem", group -> ProblemJson.PROBLEM.fields(group.getReplicaProblem()))
+            .set("losses", group -> LOSS.fields(group.getLossesList()))
+            .set("flapping", group -> FLAPPING.fields(group.getFlapping()))
+            .absentIfEmpty("problem", "replicaProblem")
+            .absentUnless(group -> !group.getReplicaProblem().equals(group.getProblem()), "replicaProblem")
+            .absentUnless(group -> isGiven(group.getTroubleReason()), "troubleReason")
+            .absentUnless(group -> group.getFlapping().getFlapping(), "flapping")
+            .omit(
+                    "master",
+                    "masterEpoch",
+                    "syncStateSet",
+                    "syncStateSetEpoch",
+                    "everElected",
+                    "pause",
+                    "assessment",
+                    "lifecycle");
+
     private DetailsJson() {}
 
     static byte[] of(GroupDetails details) {
-        return ConsoleJson.bytes(json -> {
-            json.writeStartObject();
-            json.writeStringField("cluster", details.getGroup().getCluster());
-            json.writeStringField("name", details.getGroup().getBrokerName());
-            json.writeNumberField("leaseLeftMs", details.getLeaseLeftMs());
-            json.writeBooleanField("leaseGivenBack", details.getLeaseGivenBack());
-            json.writeStringField("trouble", details.getTrouble());
-            write(json, "troubleReason", details.getTroubleReason());
-            json.writeArrayFieldStart("replicas");
-            for (ReplicaDetails replica : details.getReplicasList()) {
-                write(json, replica);
-            }
-            json.writeEndArray();
-            if (details.hasProblem()) {
-                json.writeFieldName("problem");
-                ProblemJson.write(json, ProblemAnswers.read(details.getProblem()));
-            }
-            if (details.hasReplicaProblem() && !details.getReplicaProblem().equals(details.getProblem())) {
-                json.writeFieldName("replicaProblem");
-                ProblemJson.write(json, ProblemAnswers.read(details.getReplicaProblem()));
-            }
-            ConsoleJson.writeArray(json, "losses", details.getLossesList(), LossJson::write);
-            ConsoleJson.writeArray(json, "survives", details.getSurvivesList(), DurabilityJson::write);
-            if (details.getFlapping().getFlapping()) {
-                write(json, details.getFlapping());
-            }
-            json.writeEndObject();
-        });
+        return ConsoleJson.bytes(json -> JsonTree.write(json, GROUP.fields(details)));
     }
 
-    private static void write(JsonGenerator json, Flapping flapping) throws IOException {
-        json.writeObjectFieldStart("flapping");
-        json.writeNumberField("elections", flapping.getElections());
-        json.writeNumberField("windowMs", flapping.getWindowMs());
-        json.writeNumberField("backoffMs", flapping.getBackoffMs());
-        json.writeEndObject();
+    private static Map<String, @Nullable Object> fields(ReplicaDetails replica) {
+        Map<String, @Nullable Object> fields = REPLICA.fields(replica);
+        fields.putAll(LAG.fields(replica.getLag()));
+        return fields;
     }
 
-    private static void write(JsonGenerator json, ReplicaDetails replica) throws IOException {
-        json.writeStartObject();
-        json.writeNumberField("id", replica.getBrokerId());
-        json.writeStringField("address", replica.getAddress());
-        json.writeStringField("haAddress", replica.getHaAddress());
-        json.writeBooleanField("agent", replica.getAgent());
-        json.writeBooleanField("alive", replica.getAlive());
-        json.writeNumberField("silentMs", replica.getSilentMs());
-        json.writeNumberField("timeoutMs", replica.getTimeoutMs());
-        json.writeNumberField("lastEpoch", replica.getLastEpoch());
-        if (replica.hasMinOffset()) {
-            json.writeNumberField("minOffset", replica.getMinOffset());
-            json.writeBooleanField("lacksBacklog", replica.getLacksBacklog());
-        }
-        json.writeNumberField("maxOffset", replica.getMaxOffset());
-        json.writeNumberField("confirmOffset", replica.getConfirmOffset());
-        json.writeStringField("notElectable", replica.getNotElectable());
-        write(json, "notElectableReason", replica.getNotElectableReason());
-        json.writeStringField("notInSync", replica.getNotInSync());
-        write(json, "notInSyncReason", replica.getNotInSyncReason());
-        json.writeArrayFieldStart("heardThrough");
-        for (String node : replica.getHeardThroughList()) {
-            json.writeString(node);
-        }
-        json.writeEndArray();
-        if (replica.getRole() != AgentRole.AGENT_ROLE_UNSPECIFIED) {
-            json.writeStringField("role", replica.getRole().name().toLowerCase(Locale.ROOT));
-            json.writeNumberField("leaseRemainingMs", replica.getLeaseRemainingMs());
-            json.writeNumberField("fencings", replica.getFencings());
-        }
-        if (replica.hasDurability()) {
-            DurabilityJson.writeSettings(json, replica.getDurability());
-        }
-        write(json, replica.getLag());
-        json.writeEndObject();
+    private static boolean isGiven(Reason reason) {
+        return !reason.getCode().isEmpty();
     }
 
-    /** The code and values of a text, for other languages; left out if there is no text. */
-    private static void write(JsonGenerator json, String name, Reason reason) throws IOException {
-        if (!reason.getCode().isEmpty()) {
-            json.writeObjectFieldStart(name);
-            json.writeStringField("code", reason.getCode());
-            for (Map.Entry<String, String> value : new TreeMap<>(reason.getValuesMap()).entrySet()) {
-                json.writeStringField(value.getKey(), value.getValue());
-            }
-            json.writeEndObject();
-        }
-    }
-
-    /** What is not known is left out. */
-    private static void write(JsonGenerator json, SlaveLag lag) throws IOException {
-        if (lag.hasBytes()) {
-            json.writeNumberField("lagBytes", lag.getBytes());
-        }
-        if (lag.hasMs()) {
-            json.writeNumberField("lagMs", lag.getMs());
-        }
-        if (lag.hasMessages()) {
-            json.writeNumberField("lagMessages", lag.getMessages());
-        }
-        if (lag.getAheadBytes() > 0) {
-            json.writeNumberField("aheadBytes", lag.getAheadBytes());
-        }
-        if (lag.getSource() == LagSource.CONNECTED || lag.getSource() == LagSource.NOT_CONNECTED) {
-            json.writeBooleanField("connected", lag.getSource() == LagSource.CONNECTED);
-        }
+    /** The code and values of a text, for other languages. */
+    private static Map<String, String> fields(Reason reason) {
+        Map<String, String> fields = new TreeMap<>(reason.getValuesMap());
+        fields.put("code", reason.getCode());
+        return fields;
     }
 }

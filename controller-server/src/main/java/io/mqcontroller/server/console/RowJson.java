@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionPause;
@@ -11,16 +12,38 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
-import io.mqcontroller.raft.core.NodeId;
+import io.mqcontroller.proto.controller.Event;
+import io.mqcontroller.server.messages.EventAnswers;
+import io.mqcontroller.wire.json.JsonTree;
+import io.mqcontroller.wire.json.JsonView;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Writes groups, events and samples as JSON. Ids are numbers, absent values are null, times are milliseconds. */
 final class RowJson {
+    private static final JsonView<io.mqcontroller.proto.controller.ElectionPause> PAUSE = JsonView.of(
+                    io.mqcontroller.proto.controller.ElectionPause.getDefaultInstance())
+            .rename("untilWallMs", "until")
+            .omit("allGroups", "sinceWallMs");
+
+    private static final JsonView<Event> EVENT = JsonView.of(Event.getDefaultInstance())
+            .group("name", Event::getGroup)
+            .rename("atWallMs", "at")
+            .rename("syncStateSetBefore", "setBefore")
+            .rename("syncStateSet", "set")
+            .rename("syncStateSetEpoch", "setEpoch")
+            .rename("brokerId", "replica")
+            .rename("key", "configKey")
+            .nullIfEmpty("masterBefore", "master", "replica")
+            .absentIfEmpty("cluster", "name", "leader", "detectionMs", "durationMs", "writesPausedMs")
+            .absentUnless(Event::getDecidedHere, "inputs")
+            .absentUnless(EventAnswers::isOperation, "what", "replica", "controller", "askedBy")
+            .absentUnless(event -> !event.getKey().isEmpty(), "configKey", "valueBefore", "value")
+            .omit("index", "ordinal", "decidedHere");
+
     private RowJson() {}
 
     static void write(JsonGenerator json, GroupRow row) throws IOException {
@@ -48,7 +71,10 @@ final class RowJson {
         if (group.hasOpenLoss()) {
             writeLost(json, group.losses().stream().filter(MessageLoss::isOpen).toList());
         }
-        writePause(json, group.pause());
+        if (group.pause().isPresent()) {
+            json.writeFieldName("pause");
+            JsonTree.write(json, fields(group.pause().get()));
+        }
         if (row.phase() != Lifecycle.Phase.SERVING) {
             json.writeStringField("phase", row.phase().code());
         }
@@ -72,20 +98,8 @@ final class RowJson {
         json.writeEndObject();
     }
 
-    static void writePause(JsonGenerator json, Optional<ElectionPause> pause) throws IOException {
-        if (pause.isPresent()) {
-            json.writeObjectFieldStart("pause");
-            json.writeNumberField("until", pause.get().untilWallMs());
-            json.writeStringField("by", pause.get().by());
-            json.writeStringField("reason", pause.get().reason());
-            json.writeEndObject();
-        }
-    }
-
-    private static void writeIfKnown(JsonGenerator json, String name, OptionalLong value) throws IOException {
-        if (value.isPresent()) {
-            json.writeNumberField(name, value.getAsLong());
-        }
+    static Map<String, Object> fields(ElectionPause pause) {
+        return PAUSE.fields(StateMessages.of(pause));
     }
 
     private static void write(JsonGenerator json, Life life) throws IOException {
@@ -118,56 +132,10 @@ final class RowJson {
     }
 
     static void write(JsonGenerator json, EventHistory.Seen seen) throws IOException {
-        HistoryEvent event = seen.event();
-        json.writeStartObject();
-        json.writeStringField("kind", event.kind().name().toLowerCase(Locale.ROOT));
-        json.writeStringField("key", keyOf(event));
-        json.writeNumberField("at", seen.atWallMs());
-        json.writeNumberField("term", event.term());
-        if (event.group().isPresent()) {
-            writeKey(json, event.group().get());
-        }
-        if (event.leader().isPresent()) {
-            json.writeStringField("leader", event.leader().get().value());
-        }
-        writeId(json, "masterBefore", event.before().master());
-        writeId(json, "master", event.after().master());
-        json.writeNumberField("masterEpoch", event.after().masterEpoch());
-        writeIds(json, "setBefore", event.before().syncStateSet().members());
-        writeIds(json, "set", event.after().syncStateSet().members());
-        json.writeNumberField("setEpoch", event.after().syncStateSet().epoch());
-        json.writeStringField("cause", event.cause().text());
-        json.writeStringField("causeCode", event.cause().code().name());
-        json.writeStringField("causeDetail", event.cause().detail());
-        json.writeBooleanField("unclean", event.unclean());
-        if (event.operation().isPresent()) {
-            write(json, event.operation().get());
-        }
-        if (event.decision().isPresent()) {
-            HistoryEvent.Decided decided = event.decision().get();
-            writeIfKnown(json, "detectionMs", decided.detectionMs());
-            writeIfKnown(json, "durationMs", decided.durationMs());
-            writeIfKnown(json, "writesPausedMs", decided.writesPausedMs());
-            json.writeArrayFieldStart("inputs");
-            for (String input : decided.inputs()) {
-                json.writeString(input);
-            }
-            json.writeEndArray();
-        }
-        json.writeEndObject();
-    }
-
-    private static void write(JsonGenerator json, HistoryEvent.Operation operation) throws IOException {
-        json.writeStringField("what", operation.what());
-        writeId(json, "replica", operation.replica());
-        json.writeStringField("controller", operation.on().map(NodeId::value).orElse(""));
-        json.writeStringField("askedBy", operation.by());
-        if (operation.change().isPresent()) {
-            HistoryEvent.ConfigChange change = operation.change().get();
-            json.writeStringField("configKey", change.key());
-            json.writeStringField("valueBefore", change.before());
-            json.writeStringField("value", change.after());
-        }
+        Map<String, Object> fields = EVENT.fields(EventAnswers.of(seen));
+        fields.put("key", keyOf(seen.event()));
+        fields.put("causeDetail", seen.event().cause().detail());
+        JsonTree.write(json, fields);
     }
 
     static void write(JsonGenerator json, Sample sample) throws IOException {
@@ -188,7 +156,7 @@ final class RowJson {
         json.writeStringField("name", key.brokerName());
     }
 
-    static void writeIds(JsonGenerator json, String name, Collection<BrokerId> ids) throws IOException {
+    private static void writeIds(JsonGenerator json, String name, Collection<BrokerId> ids) throws IOException {
         json.writeArrayFieldStart(name);
         for (BrokerId id : ids) {
             json.writeNumber(id.value());
@@ -196,7 +164,7 @@ final class RowJson {
         json.writeEndArray();
     }
 
-    static void writeId(JsonGenerator json, String name, Optional<BrokerId> id) throws IOException {
+    private static void writeId(JsonGenerator json, String name, Optional<BrokerId> id) throws IOException {
         if (id.isPresent()) {
             json.writeNumberField(name, id.get().value());
         } else {

@@ -18,7 +18,7 @@ record Sample(long atWallMs, int groupsWithoutMaster, int replicasDead, long lag
         if (told.isPresent() && !view.leading()) {
             BrokersReport report = told.get();
             return new Sample(
-                    atWallMs, report.problems().summary().critical(), report.replicasDead(), report.longestLagMs());
+                    atWallMs, report.problems().summary().getCritical(), report.replicasDead(), report.longestLagMs());
         }
         boolean leading = view.leading();
         return new Sample(

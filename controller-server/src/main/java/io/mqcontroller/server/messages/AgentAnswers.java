@@ -5,6 +5,7 @@ import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -12,7 +13,6 @@ import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.proto.controller.DrainReply;
 import io.mqcontroller.proto.controller.DrainedReplica;
 import io.mqcontroller.proto.controller.ElectMasterReply;
-import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupReply;
 import io.mqcontroller.proto.controller.GroupView;
 import io.mqcontroller.proto.controller.HandOverOrder;
@@ -34,10 +34,7 @@ public final class AgentAnswers {
     public static void assessed(ServerFrame.Builder frame, AssessedView assessed) {
         frame.setGroup(GroupReply.newBuilder()
                 .setGroup(of(assessed.view()))
-                .setRedundancy(Redundancy.newBuilder()
-                        .addAllDispensable(assessed.dispensable().stream()
-                                .map(BrokerId::value)
-                                .toList())));
+                .setRedundancy(Redundancy.newBuilder().addAllDispensable(StateMessages.ids(assessed.dispensable()))));
     }
 
     public static void elected(ServerFrame.Builder frame, Elected elected) {
@@ -54,9 +51,7 @@ public final class AgentAnswers {
         DrainReply.Builder reply = DrainReply.newBuilder();
         for (Drained.One one : drained.replicas()) {
             reply.addReplicas(DrainedReplica.newBuilder()
-                    .setGroup(GroupName.newBuilder()
-                            .setCluster(one.group().cluster())
-                            .setBrokerName(one.group().brokerName()))
+                    .setGroup(StateMessages.of(one.group()))
                     .setBrokerId(one.id().value())
                     .setAddress(one.address())
                     .setDrained(one.drained())
@@ -90,10 +85,8 @@ public final class AgentAnswers {
     public static GroupView of(RoleView view) {
         BrokerGroup group = view.group();
         GroupView.Builder message = GroupView.newBuilder()
-                .setGroup(GroupName.newBuilder()
-                        .setCluster(group.key().cluster())
-                        .setBrokerName(group.key().brokerName()))
-                .setMaster(group.master().map(BrokerId::value).orElse(0L))
+                .setGroup(StateMessages.of(group.key()))
+                .setMaster(StateMessages.id(group.master()))
                 .setMasterEpoch(group.masterEpoch())
                 .setSyncStateSetEpoch(group.syncStateSet().epoch());
         for (BrokerId member : group.syncStateSet().members()) {

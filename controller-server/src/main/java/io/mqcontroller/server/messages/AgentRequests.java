@@ -1,8 +1,6 @@
 package io.mqcontroller.server.messages;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.AlterSyncStateSet;
@@ -13,6 +11,7 @@ import io.mqcontroller.controller.api.ControllerService.CompareLogs;
 import io.mqcontroller.controller.api.ControllerService.DismissLosses;
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
+import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.PauseElections;
 import io.mqcontroller.controller.api.ControllerService.Register;
 import io.mqcontroller.controller.api.ControllerService.ReplicaRef;
@@ -20,37 +19,35 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
+import io.mqcontroller.controller.api.ProblemExplainer;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
-import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
+import io.mqcontroller.proto.controller.AssessmentOptions;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.CleanGroupRequest;
 import io.mqcontroller.proto.controller.CompareLogsRequest;
 import io.mqcontroller.proto.controller.DismissLossRequest;
 import io.mqcontroller.proto.controller.DrainRequest;
-import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
 import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
 import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
-import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -69,10 +66,7 @@ public final class AgentRequests {
     private final String remote;
     private final int maxSlaves;
 
-    /** The settings in the previous heartbeat, and their translation: they hardly ever change. */
-    private DurabilitySettings lastSettings;
-
-    private Optional<Durability> lastDurability = Optional.empty();
+    private final StatusBounds statuses = new StatusBounds();
 
     /**
      * @param tool whether an operator speaks, and not an agent
@@ -151,7 +145,7 @@ public final class AgentRequests {
                 request.getLearner(),
                 request.getResigns(),
                 cut(request.getUnfit()),
-                status(request.getStatus()),
+                statuses.bound(request.getStatus()),
                 handOver(request),
                 Math.max(0, request.getRegisteredMs()),
                 request.getMasterGone(),
@@ -248,8 +242,27 @@ public final class AgentRequests {
                 groupRef(request.getGroup()),
                 id("to", request.getTo()),
                 limitMs,
-                AssessmentMessages.maxLagBytes(request.getMaxLagBytes()),
+                maxLagBytes(request.getMaxLagBytes()),
                 request.getMayLose());
+    }
+
+    /** The value is unsigned, and 0 stands for the default. */
+    private static long maxLagBytes(long sent) {
+        if (sent == 0) {
+            return GroupAssessment.Options.DEFAULT.maxLagBytes();
+        }
+        return sent < 0 ? Long.MAX_VALUE : sent;
+    }
+
+    public GroupQuery groupQuery(GroupsRequest request, ProblemExplainer explainer) throws BadRequestException {
+        AssessmentOptions options = request.getOptions();
+        return new GroupQuery(
+                request.getCluster(),
+                request.getBrokerName(),
+                request.hasAfter() ? Optional.of(group(request.getAfter())) : Optional.empty(),
+                request.getLimit(),
+                new GroupAssessment.Options(maxLagBytes(options.getMaxLagBytes()), options.getMayLose()),
+                explainer);
     }
 
     public Drain drain(DrainRequest request) throws BadRequestException {
@@ -342,46 +355,6 @@ public final class AgentRequests {
         };
     }
 
-    private AgentStatus status(io.mqcontroller.proto.controller.AgentStatus status) {
-        List<AgentStatus.Slave> slaves = new ArrayList<>(status.getSlavesCount());
-        for (SlaveStatus slave : status.getSlavesList()) {
-            if (slave.getBrokerId() > 0) {
-                slaves.add(new AgentStatus.Slave(
-                        new BrokerId(slave.getBrokerId()),
-                        Math.max(0, slave.getLagBytes()),
-                        Math.max(0, slave.getLagMs()),
-                        slave.getConnected(),
-                        slave.hasLagMessages() ? Math.max(0, slave.getLagMessages()) : -1));
-            }
-        }
-        return new AgentStatus(
-                Math.max(0, status.getLeaseRemainingMs()),
-                Math.max(0, status.getFencings()),
-                slaves,
-                status.getZone(),
-                status.hasLogComparison()
-                        ? Optional.of(LogComparisons.of(
-                                status.getLogComparison(),
-                                cut(status.getLogComparison().getDamage())))
-                        : Optional.empty(),
-                cut(status.getCutOff()),
-                new BrokerRelease(cut(status.getBrokerVersion()), cut(status.getBrokerVersionWarning())),
-                status.hasTruncations()
-                        ? Optional.of(DurabilityMessages.read(status.getTruncations()))
-                        : Optional.empty(),
-                status.hasDurability() ? durability(status.getDurability()) : Optional.empty(),
-                status.getCertificateExpiryMs(),
-                new StoreCondition(cut(status.getStoreRejection()), status.getDiskNearlyFull()));
-    }
-
-    private Optional<Durability> durability(DurabilitySettings settings) {
-        if (!settings.equals(lastSettings)) {
-            lastSettings = settings;
-            lastDurability = Optional.of(DurabilityMessages.read(settings));
-        }
-        return lastDurability;
-    }
-
     private static BrokerId id(String field, long id) throws BadRequestException {
         if (id < 1) {
             throw new BadRequestException(field + " must be an id of 1 or higher");
@@ -423,7 +396,7 @@ public final class AgentRequests {
     }
 
     /** Keeps double quotes, so a log line must replace them. */
-    private static String printable(String text) {
+    static String printable(String text) {
         String part = text.length() > Limits.MAX_TEXT_LENGTH ? text.substring(0, Limits.MAX_TEXT_LENGTH) : text;
         return UNPRINTABLE.matcher(part).replaceAll(" ");
     }

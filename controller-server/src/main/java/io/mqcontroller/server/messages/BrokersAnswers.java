@@ -6,6 +6,7 @@ import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.reports.BrokersReport;
 import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.reports.ProblemReport.Noted;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
@@ -24,7 +25,7 @@ public final class BrokersAnswers {
 
     public static BrokersReply of(GroupsOverview overview, ControllerView view, ProblemReport problems) {
         BrokersReply.Builder reply = BrokersReply.newBuilder()
-                .setProblems(ProblemAnswers.of(problems, ""))
+                .setProblems(problems.summary())
                 .setReplicasDead(Math.max(0, view.replicas() - view.replicasAlive()));
         if (view.agents().longestLagMs() >= 0) {
             reply.setLongestLagMs(view.agents().longestLagMs());
@@ -36,7 +37,7 @@ public final class BrokersAnswers {
     private static void add(
             BrokersReply.Builder reply, BrokerGroup group, GroupsOverview overview, ProblemReport problems) {
         Noted problem = problems.groups().get(group.key());
-        GroupBrokers.Builder message = GroupBrokers.newBuilder().setGroup(GroupDetailsAnswers.nameOf(group.key()));
+        GroupBrokers.Builder message = GroupBrokers.newBuilder().setGroup(StateMessages.of(group.key()));
         boolean well = problem == null;
         for (Map.Entry<BrokerId, Life> broker : overview.livesOf(group).entrySet()) {
             Life life = broker.getValue().rounded();
@@ -64,7 +65,7 @@ public final class BrokersAnswers {
         Map<GroupKey, SortedMap<BrokerId, Life>> lives = new HashMap<>();
         Map<GroupKey, Noted> problems = new HashMap<>();
         for (GroupBrokers group : reply.getGroupsList()) {
-            GroupKey key = ProblemAnswers.keyOf(group.getGroup());
+            GroupKey key = StateMessages.keyOf(group.getGroup());
             SortedMap<BrokerId, Life> its = new TreeMap<>();
             group.getBrokersList()
                     .forEach(broker -> its.put(
@@ -85,7 +86,7 @@ public final class BrokersAnswers {
         }
         return new BrokersReport(
                 lives,
-                ProblemAnswers.read(reply.getProblems(), problems),
+                new ProblemReport(reply.getProblems(), problems),
                 reply.getReplicasDead(),
                 reply.hasLongestLagMs() ? reply.getLongestLagMs() : -1);
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.server.messages;
 import io.mqcontroller.controller.history.EventCause;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.SyncStateSet;
@@ -53,15 +54,15 @@ public final class EventAnswers {
                 .setTerm(event.term())
                 .setAtWallMs(seen.atWallMs())
                 .setKind(kindOf(event.kind()))
-                .setMasterBefore(event.before().master().map(BrokerId::value).orElse(0L))
-                .setMaster(event.after().master().map(BrokerId::value).orElse(0L))
+                .setMasterBefore(StateMessages.id(event.before().master()))
+                .setMaster(StateMessages.id(event.after().master()))
                 .setMasterEpoch(event.after().masterEpoch())
                 .setSyncStateSetEpoch(event.after().syncStateSet().epoch())
                 .setCause(event.cause().text())
                 .setCauseCode(event.cause().code().name())
                 .setUnclean(event.unclean())
                 .setLeader(event.leader().map(NodeId::value).orElse(""));
-        event.group().ifPresent(key -> message.setGroup(GroupDetailsAnswers.nameOf(key)));
+        event.group().ifPresent(key -> message.setGroup(StateMessages.of(key)));
         event.before().syncStateSet().members().forEach(id -> message.addSyncStateSetBefore(id.value()));
         event.after().syncStateSet().members().forEach(id -> message.addSyncStateSet(id.value()));
         event.decision().ifPresent(decided -> {
@@ -76,7 +77,7 @@ public final class EventAnswers {
 
     private static void addTo(Event.Builder message, HistoryEvent.Operation operation) {
         message.setWhat(operation.what())
-                .setBrokerId(operation.replica().map(BrokerId::value).orElse(0L))
+                .setBrokerId(StateMessages.id(operation.replica()))
                 .setController(operation.on().map(NodeId::value).orElse(""))
                 .setAskedBy(operation.by());
         operation.change().ifPresent(change -> message.setKey(change.key())
@@ -126,7 +127,7 @@ public final class EventAnswers {
                         event.getIndex(),
                         event.getOrdinal(),
                         event.getTerm(),
-                        event.hasGroup() ? Optional.of(ProblemAnswers.keyOf(event.getGroup())) : Optional.empty(),
+                        event.hasGroup() ? Optional.of(StateMessages.keyOf(event.getGroup())) : Optional.empty(),
                         new HistoryEvent.Roles(
                                 replica(event.getMasterBefore()), 0, set(event.getSyncStateSetBeforeList(), 0)),
                         new HistoryEvent.Roles(
@@ -142,10 +143,14 @@ public final class EventAnswers {
                 event.getAtWallMs());
     }
 
+    public static boolean isOperation(Event event) {
+        return !event.getWhat().isEmpty()
+                || event.getBrokerId() != 0
+                || !event.getController().isEmpty();
+    }
+
     private static Optional<HistoryEvent.Operation> operation(Event event) {
-        if (event.getWhat().isEmpty()
-                && event.getBrokerId() == 0
-                && event.getController().isEmpty()) {
+        if (!isOperation(event)) {
             return Optional.empty();
         }
         return Optional.of(new HistoryEvent.Operation(

@@ -2,11 +2,12 @@ package io.mqcontroller.server.metrics;
 
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.ReplicaDetails;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,7 +39,7 @@ public final class ActiveBrokers implements Supplier<SortedMap<GroupKey, Integer
 
     private void ask(Optional<GroupKey> after, SortedMap<GroupKey, Integer> found) {
         service.groups(new GroupQuery("", "", after, PAGE)).whenComplete((reply, failure) -> {
-            if (failure == null && reply instanceof Reply.Done<GroupDetails.Page> page) {
+            if (failure == null && reply instanceof Reply.Done<GroupsReply> page) {
                 take(page.value(), found);
             } else {
                 done(Collections.emptySortedMap());
@@ -46,13 +47,14 @@ public final class ActiveBrokers implements Supplier<SortedMap<GroupKey, Integer
         });
     }
 
-    private void take(GroupDetails.Page page, SortedMap<GroupKey, Integer> found) {
-        List<GroupDetails> groups = page.groups();
-        groups.forEach(details -> found.put(details.group().key(), (int) details.replicas().stream()
-                .filter(replica -> replica.report().alive())
-                .count()));
-        if (page.more()) {
-            ask(Optional.of(groups.get(groups.size() - 1).group().key()), found);
+    private void take(GroupsReply page, SortedMap<GroupKey, Integer> found) {
+        page.getGroupsList()
+                .forEach(details ->
+                        found.put(StateMessages.keyOf(details.getGroup()), (int) details.getReplicasList().stream()
+                                .filter(ReplicaDetails::getAlive)
+                                .count()));
+        if (page.getMore()) {
+            ask(Optional.of(found.lastKey()), found);
         } else {
             done(found);
         }

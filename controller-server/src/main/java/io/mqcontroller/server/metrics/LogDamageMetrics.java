@@ -41,8 +41,8 @@ public final class LogDamageMetrics {
                     log.group().brokerName(),
                     "broker_id",
                     log.id().toString());
-            found.add(MultiGauge.Row.of(tags, log.log().differences()));
-            now.add(MultiGauge.Row.of(tags, log.log().isDamaged() ? 1 : 0));
+            found.add(MultiGauge.Row.of(tags, log.differences()));
+            now.add(MultiGauge.Row.of(tags, log.damaged() ? 1 : 0));
         }
         differences.register(found, true);
         damaged.register(now, true);

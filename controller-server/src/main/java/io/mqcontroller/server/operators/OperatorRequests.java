@@ -3,14 +3,16 @@ package io.mqcontroller.server.operators;
 import com.google.protobuf.ByteString;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
-import io.mqcontroller.controller.api.ControllerService.GroupQuery;
+import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.history.OperatorActions;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle.Phase;
 import io.mqcontroller.proto.controller.AnnounceReply;
 import io.mqcontroller.proto.controller.AnnounceRequest;
 import io.mqcontroller.proto.controller.CleanGroupReply;
 import io.mqcontroller.proto.controller.CommitNothingReply;
+import io.mqcontroller.proto.controller.CompareLogsReply;
 import io.mqcontroller.proto.controller.ConfigChangeReply;
 import io.mqcontroller.proto.controller.ConfigChangeRequest;
 import io.mqcontroller.proto.controller.ConfigReply;
@@ -20,7 +22,6 @@ import io.mqcontroller.proto.controller.DiagnosticsText;
 import io.mqcontroller.proto.controller.DismissLossReply;
 import io.mqcontroller.proto.controller.DismissLossRequest;
 import io.mqcontroller.proto.controller.GroupPhase;
-import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.LogLevelReply;
 import io.mqcontroller.proto.controller.LogLevelRequest;
 import io.mqcontroller.proto.controller.NodeDrainReply;
@@ -36,12 +37,8 @@ import io.mqcontroller.server.members.ControllerMembership;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.SnapshotRequests;
 import io.mqcontroller.server.messages.AgentRequests;
-import io.mqcontroller.server.messages.AssessmentMessages;
 import io.mqcontroller.server.messages.BrokersAnswers;
-import io.mqcontroller.server.messages.DurabilityMessages;
 import io.mqcontroller.server.messages.EventAnswers;
-import io.mqcontroller.server.messages.GroupDetailsAnswers;
-import io.mqcontroller.server.messages.LogComparisons;
 import io.mqcontroller.server.messages.Replies;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ControllerMembers;
@@ -97,12 +94,12 @@ public final class OperatorRequests {
                         .thenApply(
                                 inspection -> answer(OperatorReply.newBuilder().setNodeStatus(own.status(inspection))));
             case GROUPS ->
-                service.groups(query(request.getGroups(), requests))
+                service.groups(requests.groupQuery(
+                                request.getGroups(), inspector.problems().explainer(own.httpSite())))
                         .thenApply(reply -> Replies.of(
                                 reply,
-                                (frame, page) -> frame.setOperator(OperatorReply.newBuilder()
-                                        .setGroups(
-                                                GroupDetailsAnswers.of(page, inspector.problems(), own.httpSite())))));
+                                (frame, page) -> frame.setOperator(
+                                        OperatorReply.newBuilder().setGroups(page))));
             case BROKERS -> brokers();
             case CLEAN_GROUP -> clean(requests.cleanBrokers(request.getCleanGroup()), requests.remote());
             case EVENTS ->
@@ -123,7 +120,7 @@ public final class OperatorRequests {
                         .thenApply(reply -> Replies.of(
                                 reply,
                                 (frame, orders) -> frame.setOperator(
-                                        OperatorReply.newBuilder().setCompareLogs(LogComparisons.of(orders)))));
+                                        OperatorReply.newBuilder().setCompareLogs(orders(orders)))));
             case SECURITY -> done(OperatorReply.newBuilder().setSecurity(own.security()));
             case FEATURES -> done(OperatorReply.newBuilder().setFeatures(own.features()));
             case COMMIT_NOTHING ->
@@ -216,7 +213,7 @@ public final class OperatorRequests {
                 .thenApply(reply -> Replies.of(reply, (frame, paused) -> {
                     PauseElectionsReply.Builder message =
                             PauseElectionsReply.newBuilder().setChanged(paused.changed());
-                    paused.pause().map(DurabilityMessages::of).ifPresent(message::setPause);
+                    paused.pause().map(StateMessages::of).ifPresent(message::setPause);
                     frame.setOperator(OperatorReply.newBuilder().setPauseElections(message));
                 }));
     }
@@ -229,9 +226,16 @@ public final class OperatorRequests {
                         requests.remote())
                 .thenApply(reply -> Replies.of(reply, (frame, losses) -> {
                     DismissLossReply.Builder message = DismissLossReply.newBuilder();
-                    losses.forEach(loss -> message.addDismissed(DurabilityMessages.of(loss)));
+                    losses.forEach(loss -> message.addDismissed(StateMessages.of(loss)));
                     frame.setOperator(OperatorReply.newBuilder().setDismissLoss(message));
                 }));
+    }
+
+    private static CompareLogsReply.Builder orders(List<LogOrder> orders) {
+        CompareLogsReply.Builder reply = CompareLogsReply.newBuilder();
+        orders.forEach(order ->
+                reply.addOrdersBuilder().setBrokerId(order.id().value()).setOrder(order.number()));
+        return reply;
     }
 
     private static StateHashReply stateHash(Optional<NodeInspector.StateHash> hash) {
@@ -303,17 +307,6 @@ public final class OperatorRequests {
                 : CompletableFuture.completedFuture(!leads);
         return others.thenApply(lead -> answer(OperatorReply.newBuilder()
                 .setNodeDrain(NodeDrainReply.newBuilder().setLeads(!lead))));
-    }
-
-    private static GroupQuery query(GroupsRequest request, AgentRequests requests) throws BadRequestException {
-        Optional<GroupKey> after =
-                request.hasAfter() ? Optional.of(requests.group(request.getAfter())) : Optional.empty();
-        return new GroupQuery(
-                request.getCluster(),
-                request.getBrokerName(),
-                after,
-                request.getLimit(),
-                AssessmentMessages.read(request.getOptions()));
     }
 
     private static ServerFrame.Builder answer(OperatorReply.Builder reply) {

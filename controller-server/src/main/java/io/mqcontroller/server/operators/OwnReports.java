@@ -1,5 +1,6 @@
 package io.mqcontroller.server.operators;
 
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.proto.controller.AgentVersion;
 import io.mqcontroller.proto.controller.FailedCheck;
 import io.mqcontroller.proto.controller.FeatureUse;
@@ -17,8 +18,6 @@ import io.mqcontroller.server.members.Feature;
 import io.mqcontroller.server.members.MembershipRequests;
 import io.mqcontroller.server.members.NodeInspector;
 import io.mqcontroller.server.members.NodeInspector.Inspection;
-import io.mqcontroller.server.messages.DurabilityMessages;
-import io.mqcontroller.server.messages.ProblemAnswers;
 import io.mqcontroller.server.port.ControllerMembers;
 import io.mqcontroller.server.port.PortTls;
 import java.time.Instant;
@@ -106,9 +105,9 @@ final class OwnReports {
                 .setStoreBytes(inspection.storeBytes())
                 .setDiskFreeBytes(inspection.diskFreeBytes())
                 .setUptimeMs(inspection.uptimeMs());
-        inspector.view().metadata().pause().map(DurabilityMessages::of).ifPresent(reply::setPause);
+        inspector.view().metadata().pause().map(StateMessages::of).ifPresent(reply::setPause);
         reply.setWallMs(System.currentTimeMillis())
-                .setProblems(ProblemAnswers.of(inspector.problems().get(), httpSite()));
+                .setProblems(inspector.problems().get().summaryFor(httpSite()));
         inspection
                 .failed()
                 .forEach(check -> reply.addFailedChecks(

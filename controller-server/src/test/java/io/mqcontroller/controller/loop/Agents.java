@@ -1,9 +1,7 @@
 package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.AssessedView;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
@@ -18,12 +16,12 @@ import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.controller.state.Durability;
 import io.mqcontroller.controller.state.StoreCondition;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Simulated brokers with agents: they send two heartbeats a second, and take the role that the controller records. */
@@ -43,13 +41,17 @@ final class Agents {
     }
 
     /** Status of an agent that does not compare logs. */
-    static AgentStatus status(List<AgentStatus.Slave> slaves) {
-        return new AgentStatus(0, 0, slaves, "", Optional.empty(), "", BrokerRelease.UNKNOWN);
+    static AgentStatus status(List<SlaveStatus> slaves) {
+        return AgentStatus.newBuilder().addAllSlaves(slaves).build();
     }
 
     /** A connected slave as its master's agent sees it. */
-    static AgentStatus.Slave slave(long id, long lagBytes) {
-        return new AgentStatus.Slave(new BrokerId(id), lagBytes, 0, true, -1);
+    static SlaveStatus slave(long id, long lagBytes) {
+        return SlaveStatus.newBuilder()
+                .setBrokerId(id)
+                .setLagBytes(lagBytes)
+                .setConnected(true)
+                .build();
     }
 
     final class Agent {
@@ -79,33 +81,20 @@ final class Agents {
         }
 
         /** Reports these settings and slaves from now on. */
-        void report(int minInSyncReplicas, int inSyncReplicas, List<AgentStatus.Slave> slaves) {
-            Durability settings = new Durability(
-                    rule == AckRule.ALL_IN_SYNC,
-                    true,
-                    minInSyncReplicas,
-                    inSyncReplicas,
-                    false,
-                    72,
-                    "safe",
-                    false,
-                    false,
-                    List.of(),
-                    List.of(),
-                    unreplicatedFeatures,
-                    Collections.emptySortedMap());
-            status = new AgentStatus(
-                    0,
-                    0,
-                    slaves,
-                    "",
-                    Optional.empty(),
-                    "",
-                    BrokerRelease.UNKNOWN,
-                    Optional.empty(),
-                    Optional.of(settings),
-                    0,
-                    store);
+        void report(int minInSyncReplicas, int inSyncReplicas, List<SlaveStatus> slaves) {
+            status = AgentStatus.newBuilder()
+                    .addAllSlaves(slaves)
+                    .setDurability(DurabilitySettings.newBuilder()
+                            .setAllAck(rule == AckRule.ALL_IN_SYNC)
+                            .setSyncFlush(true)
+                            .setMinInSyncReplicas(minInSyncReplicas)
+                            .setInSyncReplicas(inSyncReplicas)
+                            .setFileReservedHours(72)
+                            .setLeaseMode("safe")
+                            .addAllUnreplicatedFeatures(unreplicatedFeatures))
+                    .setStoreRejection(store.rejection())
+                    .setDiskNearlyFull(store.diskNearlyFull())
+                    .build();
         }
 
         BrokerId id() {

@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
-import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.ReplicaProblem;
@@ -99,14 +97,9 @@ class CandidatesTest {
     private void waits(Why why) {
         assertEquals(Optional.empty(), h.group("g").master());
         assertEquals(
-                Optional.of(why), details().trouble().why(), details().trouble().text());
-    }
-
-    private GroupDetails details() {
-        return h.ask(RequestHandler::groups, new GroupQuery("", "g", Optional.empty(), 0))
-                .value()
-                .groups()
-                .get(0);
+                why.name(),
+                h.details("g").getTroubleReason().getCode(),
+                h.details("g").getTrouble());
     }
 
     @ParameterizedTest
@@ -118,8 +111,8 @@ class CandidatesTest {
         agents.pass(3 * WAIT_MS);
         waits(Why.SET_LOST);
         assertEquals(
-                Optional.of(Why.LOG_LOST),
-                details().replicas().get(1).notElectable().why());
+                Why.LOG_LOST.name(),
+                h.details("g").getReplicas(1).getNotElectableReason().getCode());
         assertTrue(h.designate("g", 2).message().contains("less than it had"));
         returns(one, END, false);
         isMaster(one);

@@ -10,13 +10,14 @@ import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.ControllerService.Heartbeat;
 import io.mqcontroller.controller.api.ControllerService.Register;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseRefusal;
+import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.ElectionPolicy;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.controller.history.HistoryEvent;
@@ -29,6 +30,8 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.node.ReadResult;
 import java.util.ArrayList;
@@ -331,10 +334,16 @@ public final class CoreHarness {
     }
 
     GroupDetails details(String name) {
-        return ask(RequestHandler::groups, new ControllerService.GroupQuery("", name, Optional.empty(), 0))
-                .value()
-                .groups()
-                .get(0);
+        return groups(name, GroupAssessment.Options.DEFAULT).getGroups(0);
+    }
+
+    /** @param name empty: all groups */
+    GroupsReply groups(String name, GroupAssessment.Options options) {
+        ProblemExplainer explainer = new ProblemReporter(core::view, group -> false, () -> nowMs).explainer("");
+        return ask(
+                        RequestHandler::groups,
+                        new ControllerService.GroupQuery("", name, Optional.empty(), 0, options, explainer))
+                .value();
     }
 
     /** The id of the recorded master, or 0. */

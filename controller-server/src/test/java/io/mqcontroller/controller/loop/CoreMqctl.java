@@ -3,20 +3,17 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService;
-import io.mqcontroller.controller.api.GroupDetails;
-import io.mqcontroller.controller.reports.ProblemReporter;
+import io.mqcontroller.controller.api.ConnectionId;
+import io.mqcontroller.controller.api.ProblemExplainer;
 import io.mqcontroller.mqctl.InProcessMqctl;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.MemberPart;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
-import io.mqcontroller.server.messages.AssessmentMessages;
-import io.mqcontroller.server.messages.GroupDetailsAnswers;
-import io.mqcontroller.server.messages.ProblemAnswers;
+import io.mqcontroller.server.messages.AgentRequests;
+import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.wire.client.FakeController;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the real {@code mqctl} against a {@link CoreHarness}, whose clock does not advance meanwhile. */
@@ -45,19 +42,16 @@ final class CoreMqctl implements AutoCloseable {
     private ServerFrame.Builder answer(ClientFrame request) {
         ServerFrame.Builder reply = FakeController.status(StatusCode.OK, "");
         if (request.getOperator().hasGroups()) {
-            GroupDetails.Page page = h.ask(
-                            RequestHandler::groups,
-                            new ControllerService.GroupQuery(
-                                    "",
-                                    "",
-                                    Optional.empty(),
-                                    0,
-                                    AssessmentMessages.read(
-                                            request.getOperator().getGroups().getOptions())))
-                    .value();
-            reply.getOperatorBuilder()
-                    .setGroups(GroupDetailsAnswers.of(
-                            page, new ProblemReporter(h.core::view, group -> false, () -> h.nowMs), ""));
+            AgentRequests requests = new AgentRequests(new ConnectionId(1), true, "", 1);
+            try {
+                reply.getOperatorBuilder()
+                        .setGroups(h.groups(
+                                "",
+                                requests.groupQuery(request.getOperator().getGroups(), ProblemExplainer.NONE)
+                                        .options()));
+            } catch (BadRequestException e) {
+                throw new AssertionError(e);
+            }
         } else if (request.getOperator().hasNodeStatus()) {
             reply.getOperatorBuilder()
                     .getNodeStatusBuilder()
@@ -65,7 +59,7 @@ final class CoreMqctl implements AutoCloseable {
                     .setOwnPart(MemberPart.VOTER)
                     .setRole(NodeRole.LEADER)
                     .setReady(true)
-                    .setProblems(ProblemAnswers.of(h.problems(), ""));
+                    .setProblems(h.problems().summary());
         }
         return reply;
     }

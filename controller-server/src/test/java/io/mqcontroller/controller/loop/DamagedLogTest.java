@@ -3,19 +3,17 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService.CompareLogs;
 import io.mqcontroller.controller.api.HandOverReport;
-import io.mqcontroller.controller.api.LogComparison;
-import io.mqcontroller.controller.api.LogComparison.State;
 import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.LogState;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,16 +28,16 @@ class DamagedLogTest {
         members = agents.group("g", 3);
         members.forEach(agent -> {
             agent.handOver = new HandOverReport(true, 0, Optional.empty(), "");
-            says(agent, State.COMPARED, 0);
+            says(agent, LogState.LOG_COMPARED, 0);
         });
     }
 
-    private void says(Agent agent, State state, long order) {
-        List<AgentStatus.Slave> slaves =
+    private void says(Agent agent, LogState state, long order) {
+        List<SlaveStatus> slaves =
                 agent == members.get(0) ? List.of(Agents.slave(2, 0), Agents.slave(3, 0)) : List.of();
-        LogComparison log =
-                new LogComparison(state, 10, 10, OptionalLong.empty(), 0, 0, OptionalLong.empty(), "", order);
-        agent.status = new AgentStatus(0, 0, slaves, "", Optional.of(log), "", BrokerRelease.UNKNOWN);
+        agent.status = Agents.status(slaves).toBuilder()
+                .setLogComparison(LogComparison.newBuilder().setState(state).setOrder(order))
+                .build();
         agent.beat();
     }
 
@@ -50,10 +48,10 @@ class DamagedLogTest {
 
     @Test
     void aMasterWhoseLogIsDamagedIsToldToHandOverToASlaveWhoseLogIsNot() {
-        says(members.get(1), State.DAMAGED, 0);
+        says(members.get(1), LogState.LOG_DAMAGED, 0);
         members.get(1).unfit = "its log is damaged";
         members.get(1).beat();
-        says(members.get(0), State.DAMAGED, 0);
+        says(members.get(0), LogState.LOG_DAMAGED, 0);
         assertEquals(
                 new BrokerId(3),
                 members.get(0).beat().value().handOver().orElseThrow().to());
@@ -61,7 +59,7 @@ class DamagedLogTest {
 
     @Test
     void aMasterWhoseLogIsWholeStays() {
-        says(members.get(2), State.DAMAGED, 0);
+        says(members.get(2), LogState.LOG_DAMAGED, 0);
         assertEquals(Optional.empty(), members.get(0).beat().value().handOver());
     }
 
@@ -73,7 +71,7 @@ class DamagedLogTest {
                 orders.stream().map(LogOrder::id).toList());
         assertEquals(Optional.of(orders.get(0)), members.get(1).beat().value().logOrder());
         assertEquals(Optional.of(orders.get(0)), members.get(1).beat().value().logOrder());
-        says(members.get(1), State.COMPARED, orders.get(0).number());
+        says(members.get(1), LogState.LOG_COMPARED, orders.get(0).number());
         assertEquals(Optional.empty(), members.get(1).beat().value().logOrder());
         assertEquals(Optional.of(orders.get(1)), members.get(2).beat().value().logOrder());
         assertEquals(Optional.empty(), members.get(0).beat().value().logOrder());

@@ -3,7 +3,6 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.Drained;
 import io.mqcontroller.controller.api.HandOverOrder;
@@ -12,6 +11,7 @@ import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class DrainTest {
     private List<Agent> group(String name, int size) {
         List<Agent> members = agents.group(name, size);
         for (Agent agent : members) {
-            List<AgentStatus.Slave> slaves = new ArrayList<>();
+            List<SlaveStatus> slaves = new ArrayList<>();
             for (Agent other : members) {
                 if (other != agent) {
                     slaves.add(Agents.slave(other.id().value(), 0));

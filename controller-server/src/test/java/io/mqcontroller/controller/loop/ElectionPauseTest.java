@@ -38,13 +38,15 @@ class ElectionPauseTest {
         agents.pass(2_000);
         assertEquals(
                 "1 of 2 groups has automatic elections paused: g",
-                h.problems().summary().text());
+                h.problems().summary().getText());
         one.kill();
         other.kill();
         agents.pass(10_000);
         assertEquals(1, h.master("g"));
         assertEquals(2, h.master("other"));
-        assertEquals(Reason.FAILOVER_PAUSED, h.problems().worst().get(0).reason());
+        assertEquals(
+                Reason.FAILOVER_PAUSED.name(),
+                h.problems().summary().getWorst(0).getCode());
         assertTrue(h.electForNobody("g").message().contains("mqctl resume"));
         assertTrue(pause(h, "g", 0).value().changed());
         assertEquals(2, h.master("g"));

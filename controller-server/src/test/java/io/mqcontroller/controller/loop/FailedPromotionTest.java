@@ -1,15 +1,12 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.Elected;
-import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.Drained;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
@@ -104,13 +101,6 @@ class FailedPromotionTest {
     private void hasNoMaster(long... syncStateSet) {
         assertEquals(Optional.empty(), h.group("g").master());
         assertEquals(CoreHarness.ids(syncStateSet), h.group("g").syncStateSet().members());
-    }
-
-    private GroupDetails details() {
-        return h.ask(RequestHandler::groups, new GroupQuery("", "g", Optional.empty(), 0))
-                .value()
-                .groups()
-                .get(0);
     }
 
     @Test
@@ -312,20 +302,20 @@ class FailedPromotionTest {
         ProblemReporter reporter = new ProblemReporter(h.core::view, group -> false, () -> h.nowMs);
         two.unfit = CAUSE;
         agents.pass(2_000);
-        assertTrue(details().replicas().get(1).notElectable().text().endsWith(CAUSE));
+        assertTrue(h.details("g").getReplicas(1).getNotElectable().endsWith(CAUSE));
         assertTrue(askForTwo().message().endsWith(CAUSE));
         assertEquals(
-                GroupProblem.Reason.REPLICA_UNFIT,
-                details().problem().orElseThrow().reason());
+                GroupProblem.Reason.REPLICA_UNFIT.name(),
+                h.details("g").getProblem().getCode());
         three.unfit = CAUSE;
         agents.pass(2_000);
         assertEquals(
-                GroupProblem.Reason.NO_OTHER_IN_SYNC,
-                details().problem().orElseThrow().reason());
-        assertFalse(reporter.get().summary().isWell());
+                GroupProblem.Reason.NO_OTHER_IN_SYNC.name(),
+                h.details("g").getProblem().getCode());
+        assertEquals("NO_SUCCESSOR", reporter.get().summary().getCode());
         two.unfit = "";
         three.unfit = "";
         agents.pass(2_000);
-        assertTrue(reporter.get().summary().isWell());
+        assertEquals("ALL_WELL", reporter.get().summary().getCode());
     }
 }

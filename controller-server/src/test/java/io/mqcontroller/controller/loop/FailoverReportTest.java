@@ -3,12 +3,11 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.proto.controller.AgentStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,7 +69,7 @@ class FailoverReportTest {
 
     @Test
     void aKilledSlaveIsDownAndKeepsItsZone() {
-        two.status = new AgentStatus(0, 0, List.of(), "east", Optional.empty(), "", BrokerRelease.UNKNOWN);
+        two.status = AgentStatus.newBuilder().setZone("east").build();
         two.beat();
         two.kill();
         agents.pass(3_000);
@@ -78,7 +77,7 @@ class FailoverReportTest {
         assertEquals(
                 "slave is down",
                 h.events(Kind.SYNC_STATE_SET_CHANGED).get(0).cause().text());
-        assertEquals("east", h.details("g").replicas().get(1).zone());
+        assertEquals("east", h.details("g").getReplicas(1).getZone());
     }
 
     @Test

@@ -1,13 +1,14 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.mqcontroller.controller.api.Flapping;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.Explanation;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the backoff from replacing late masters. Time is virtual. */
@@ -40,8 +41,8 @@ class FlappingTest {
         two.freeze();
         agents.pass(3_000);
         assertEquals(
-                Optional.of(Explanation.Why.FLAPPING_BACKOFF),
-                h.details("g").trouble().why());
+                Explanation.Why.FLAPPING_BACKOFF.name(),
+                h.details("g").getTroubleReason().getCode());
         assertEquals(List.of(CoreHarness.key("g")), h.core.view().problems().flapping());
         two.broker.beating = true;
         agents.pass(5_000);
@@ -56,9 +57,9 @@ class FlappingTest {
         assertEquals(1, h.master("g"));
         h.follow(CoreHarness.OTHER);
         h.lead(2);
-        assertEquals(new Flapping(4, 4_000), h.details("g").flapping());
+        assertEquals(StateMessages.of(new Flapping(4, 4_000)), h.details("g").getFlapping());
         agents.pass(Flapping.WINDOW_MS);
-        assertEquals(Flapping.NONE, h.details("g").flapping());
+        assertFalse(h.details("g").hasFlapping());
     }
 
     @Test
@@ -82,7 +83,7 @@ class FlappingTest {
     @Test
     void realCrashesAddNoBackoff() {
         failOverThreeTimes(true);
-        assertEquals(new Flapping(3, 0), h.details("g").flapping());
+        assertEquals(StateMessages.of(new Flapping(3, 0)), h.details("g").getFlapping());
     }
 
     @Test
@@ -92,6 +93,6 @@ class FlappingTest {
         next.follow(CoreHarness.OTHER);
         next.deliver(new ControllerEvent.Committed(h.raft.log));
         next.lead(2);
-        assertEquals(Flapping.NONE, next.details("g").flapping());
+        assertFalse(next.details("g").hasFlapping());
     }
 }

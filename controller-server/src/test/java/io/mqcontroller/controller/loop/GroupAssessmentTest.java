@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.GroupsOverview;
@@ -13,21 +11,21 @@ import io.mqcontroller.controller.api.GroupsOverview.Takeover;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
-import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.StoreCondition;
-import io.mqcontroller.controller.state.Survival;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.server.messages.BrokersAnswers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -120,8 +118,8 @@ class GroupAssessmentTest {
 
         assertEquals(
                 List.of("transRocksDBEnable = false"),
-                h.details("g").survives().get(0).settings());
-        assertEquals(Survival.Verdict.NO, h.details("g").survives().get(0).verdict());
+                h.details("g").getSurvives(0).getSettingsList());
+        assertEquals("NO", h.details("g").getSurvives(0).getVerdict());
         ctl.expect(0, "group describe g", "transRocksDBEnable = false");
     }
 
@@ -147,7 +145,7 @@ class GroupAssessmentTest {
     private void reportFromAll(Consumer<Agent> change) {
         for (Agent agent : agents.all) {
             change.accept(agent);
-            agent.report(2, 1, agent.status.slaves());
+            agent.report(2, 1, agent.status.getSlavesList());
         }
         agents.pass(2_000);
     }
@@ -218,12 +216,15 @@ class GroupAssessmentTest {
 
     @Test
     void aCorruptMasterDegradesTheGroup() {
-        LogComparison corrupt = new LogComparison(
-                LogComparison.State.DAMAGED, 0, 0, OptionalLong.empty(), 1, 0, OptionalLong.empty(), "bad block", 0);
-        one.status = new AgentStatus(0, 0, List.of(), "", Optional.of(corrupt), "", BrokerRelease.UNKNOWN);
+        one.status = AgentStatus.newBuilder()
+                .setLogComparison(LogComparison.newBuilder()
+                        .setState(LogState.LOG_DAMAGED)
+                        .setDifferences(1)
+                        .setDamage("bad block"))
+                .build();
         agents.pass(2_000);
         ctl.expect(0, "group list -o json", "\"state\" : \"degraded\"");
-        assertEquals("DAMAGED_LOG", h.problems().summary().code());
+        assertEquals("DAMAGED_LOG", h.problems().summary().getCode());
     }
 
     @Test
@@ -256,10 +257,10 @@ class GroupAssessmentTest {
         one.rule = AckRule.WEAKER;
         one.report(1, 2, List.of());
         one.beat();
-        assertEquals(Survival.Verdict.NO, h.details("g").survives().get(0).verdict());
+        assertEquals("NO", h.details("g").getSurvives(0).getVerdict());
         one.report(1, 3, List.of());
         one.beat();
-        assertEquals(Survival.Verdict.UNKNOWN, h.details("g").survives().get(0).verdict());
+        assertEquals("UNKNOWN", h.details("g").getSurvives(0).getVerdict());
     }
 
     @Test
@@ -292,7 +293,10 @@ class GroupAssessmentTest {
     @Test
     void aMasterThatLostItsReplicationLinksIsReplacedWithoutACatchUp() {
         one.broker.maxOffset = 50_000_000;
-        one.report(2, 1, List.of(new AgentStatus.Slave(two.id(), 49_999_000, 5_000, true, -1)));
+        one.report(
+                2,
+                1,
+                List.of(Agents.slave(2, 49_999_000).toBuilder().setLagMs(5_000).build()));
         agents.pass(5_000);
         one.known = new KnownState(Optional.empty(), 0, SyncStateSet.EMPTY, true);
         one.unfit = "it reaches no slave";

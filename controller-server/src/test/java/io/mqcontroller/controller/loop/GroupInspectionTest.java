@@ -4,18 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.loop.Agents.Agent;
-import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaDetails;
-import io.mqcontroller.server.messages.GroupDetailsAnswers;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,26 +22,21 @@ import org.junit.jupiter.api.Test;
 class GroupInspectionTest {
     private final CoreHarness h = CoreHarness.leading();
 
-    private GroupDetails.Page ask(String name, Optional<GroupKey> after, int limit) {
+    private GroupsReply ask(String name, Optional<GroupKey> after, int limit) {
         return h.ask(RequestHandler::groups, new GroupQuery("", name, after, limit))
                 .value();
-    }
-
-    private GroupDetails details(String name) {
-        return ask(name, Optional.empty(), 0).groups().get(0);
     }
 
     @Test
     void theReleaseThatAnAgentReportsReachesTools() {
         Agents.Agent agent = new Agents(h).start("g", 1);
-        agent.status =
-                new AgentStatus(0, 0, List.of(), "", Optional.empty(), "", new BrokerRelease("5.6.0", "Untested."));
+        agent.status = AgentStatus.newBuilder()
+                .setBrokerVersion("5.6.0")
+                .setBrokerVersionWarning("Untested.")
+                .build();
         agent.beat();
 
-        ProblemReporter problems = new ProblemReporter(h.core::view, group -> false, () -> h.nowMs);
-        ReplicaDetails replica = GroupDetailsAnswers.of(ask("g", Optional.empty(), 0), problems, "")
-                .getGroups(0)
-                .getReplicas(0);
+        ReplicaDetails replica = h.details("g").getReplicas(0);
 
         assertEquals("5.6.0", replica.getBrokerVersion());
         assertEquals("Untested.", replica.getBrokerVersionWarning());
@@ -54,15 +47,15 @@ class GroupInspectionTest {
         h.group("g", 2);
         h.pass(1_500);
 
-        GroupDetails found = details("g");
+        GroupDetails found = h.details("g");
 
-        assertEquals("", found.trouble().text());
-        for (GroupDetails.OfReplica replica : found.replicas()) {
-            assertTrue(replica.report().alive());
-            assertTrue(replica.report().silentMs() <= 1_000, replica.toString());
-            assertEquals(List.of(CoreHarness.SELF), replica.heardThrough());
-            assertEquals(10_000, replica.timeoutMs());
-            assertEquals("", replica.notElectable().text());
+        assertEquals("", found.getTrouble());
+        for (ReplicaDetails replica : found.getReplicasList()) {
+            assertTrue(replica.getAlive());
+            assertTrue(replica.getSilentMs() <= 1_000, replica.toString());
+            assertEquals(List.of(CoreHarness.SELF.value()), replica.getHeardThroughList());
+            assertEquals(10_000, replica.getTimeoutMs());
+            assertEquals("", replica.getNotElectable());
         }
     }
 
@@ -81,16 +74,13 @@ class GroupInspectionTest {
         h.kill(h.broker("g", 1));
         h.pass(1_000);
 
-        GroupDetails found = details("g");
+        GroupDetails found = h.details("g");
 
+        assertTrue(found.getTrouble().contains("SyncStateSet {1, 2} is dead"), found.getTrouble());
+        assertTrue(found.getReplicas(0).getNotElectable().startsWith("no heartbeat for"), found.toString());
         assertTrue(
-                found.trouble().text().contains("SyncStateSet {1, 2} is dead"),
-                found.trouble().text());
-        assertTrue(found.replicas().get(0).notElectable().text().startsWith("no heartbeat for"), found.toString());
-        assertTrue(
-                found.replicas().get(2).notElectable().text().startsWith("it is not in the SyncStateSet"),
-                found.toString());
-        assertEquals(List.of(), found.replicas().get(0).heardThrough());
+                found.getReplicas(2).getNotElectable().startsWith("it is not in the SyncStateSet"), found.toString());
+        assertEquals(List.of(), found.getReplicas(0).getHeardThroughList());
     }
 
     @Test
@@ -100,10 +90,10 @@ class GroupInspectionTest {
         Agent slave = agents.start("g", 2);
         slave.unfit = "it has messages from before there were controllers";
         slave.beat().value();
-        assertEquals(slave.unfit, details("g").replicas().get(1).notInSync().text());
+        assertEquals(slave.unfit, h.details("g").getReplicas(1).getNotInSync());
         slave.unfit = "";
         slave.beat().value();
-        assertEquals("", details("g").replicas().get(1).notInSync().text());
+        assertEquals("", h.details("g").getReplicas(1).getNotInSync());
     }
 
     @Test
@@ -111,20 +101,18 @@ class GroupInspectionTest {
         Agents agents = new Agents(h);
         List<Agent> both = agents.group("g", 2);
         both.forEach(agent -> agent.beat().value());
-        assertEquals(Agents.COUNTED_MS, details("g").leaseLeftMs());
-        assertEquals(
-                AgentRole.MASTER,
-                details("g").replicas().get(0).agent().orElseThrow().role());
+        assertEquals(Agents.COUNTED_MS, h.details("g").getLeaseLeftMs());
+        assertEquals(AgentRole.MASTER, h.details("g").getReplicas(0).getRole());
 
         both.get(0).kill();
         h.pass(500);
 
         assertTrue(
-                details("g").trouble().text().contains("ms; then another replica is elected"),
-                details("g").trouble().text());
+                h.details("g").getTrouble().contains("ms; then another replica is elected"),
+                h.details("g").getTrouble());
         both.get(1).beat().value();
         h.pass(1_900);
-        assertEquals("", details("g").trouble().text());
+        assertEquals("", h.details("g").getTrouble());
     }
 
     @Test
@@ -133,19 +121,19 @@ class GroupInspectionTest {
             h.group(name, 1);
         }
 
-        GroupDetails.Page first = ask("", Optional.empty(), 2);
-        GroupDetails.Page second = ask("", Optional.of(CoreHarness.key("b")), 2);
+        GroupsReply first = ask("", Optional.empty(), 2);
+        GroupsReply second = ask("", Optional.of(CoreHarness.key("b")), 2);
 
-        assertTrue(first.more());
+        assertTrue(first.getMore());
         assertEquals(List.of("a", "b"), names(first));
-        assertFalse(second.more());
+        assertFalse(second.getMore());
         assertEquals(List.of("c"), names(second));
         assertEquals(List.of("b"), names(ask("b", Optional.empty(), 0)));
     }
 
-    private static List<String> names(GroupDetails.Page page) {
-        return page.groups().stream()
-                .map(found -> found.group().key().brokerName())
+    private static List<String> names(GroupsReply page) {
+        return page.getGroupsList().stream()
+                .map(found -> found.getGroup().getBrokerName())
                 .toList();
     }
 

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.reports.ExplainedProblem;
-import io.mqcontroller.controller.reports.ExplainedProblem.Step;
 import io.mqcontroller.controller.reports.ProblemReport;
 import io.mqcontroller.controller.reports.ProblemReporter;
-import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.proto.controller.GroupProblem;
+import io.mqcontroller.proto.controller.ProblemStep;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,21 +27,21 @@ class GroupProblemsTest {
         return reporter.get();
     }
 
-    private static List<String> commands(ExplainedProblem problem) {
-        return problem.steps().stream()
-                .map(Step::command)
+    private static List<String> commands(GroupProblem problem) {
+        return problem.getStepsList().stream()
+                .map(ProblemStep::getCommand)
                 .filter(command -> !command.isEmpty())
                 .toList();
     }
 
     @Test
     void groupsThatAreWellAreNoProblem() {
-        assertEquals("No group has registered yet", report().summary().text());
+        assertEquals("No group has registered yet", report().summary().getText());
         h.group("a", 2);
-        assertEquals("The only group is ok", report().summary().text());
+        assertEquals("The only group is ok", report().summary().getText());
         h.group("b", 2);
-        assertEquals("All 2 groups are ok", report().summary().text());
-        assertTrue(report().summary().isWell());
+        assertEquals("All 2 groups are ok", report().summary().getText());
+        assertEquals("ALL_WELL", report().summary().getCode());
     }
 
     @Test
@@ -58,17 +57,19 @@ class GroupProblemsTest {
 
         ProblemReport report = report();
 
-        assertEquals("1 of 2 groups accepts no writes: a", report.summary().text());
-        assertEquals("NO_WRITES", report.summary().code());
-        assertEquals(1, report.summary().critical());
-        assertEquals(1, report.summary().info());
-        assertTrue(Math.abs(report.summary().sinceWallMs() - MIDNIGHT - diedAtMs) <= 2_000, report.toString());
+        assertEquals("1 of 2 groups accepts no writes: a", report.summary().getText());
+        assertEquals("NO_WRITES", report.summary().getCode());
+        assertEquals(1, report.summary().getCritical());
+        assertEquals(1, report.summary().getInfo());
+        assertTrue(Math.abs(report.summary().getSinceWallMs() - MIDNIGHT - diedAtMs) <= 2_000, report.toString());
         assertEquals(
-                List.of(Reason.NO_MASTER, Reason.REPLICA_DEAD),
-                report.worst().stream().map(ExplainedProblem::reason).toList());
-        ExplainedProblem worst = report.worst().get(0);
-        assertTrue(worst.text().contains("replica 1 is down"), worst.text());
-        assertEquals("/runbooks/BrokerGroupWithoutMaster", worst.runbook());
+                List.of("NO_MASTER", "REPLICA_DEAD"),
+                report.summary().getWorstList().stream()
+                        .map(GroupProblem::getCode)
+                        .toList());
+        GroupProblem worst = report.summary().getWorst(0);
+        assertTrue(worst.getText().contains("replica 1 is down"), worst.getText());
+        assertEquals("/runbooks/BrokerGroupWithoutMaster", worst.getRunbook());
         assertEquals(
                 List.of("mqctl group describe C/a", "mqctl group clean C/a --all --yes"), commands(worst), "by harm");
     }
@@ -85,16 +86,17 @@ class GroupProblemsTest {
         h.start(h.broker("a", 2));
         h.pass(15_000);
 
-        ExplainedProblem problem = report().worst().get(0);
+        GroupProblem problem = report().summary().getWorst(0);
 
-        assertEquals(Reason.NO_MASTER, problem.reason());
+        assertEquals("NO_MASTER", problem.getCode());
         assertEquals(
                 List.of(
                         "mqctl group describe C/a",
                         "mqctl group elect C/a --unclean --dry-run",
                         "mqctl group elect C/a --unclean --yes"),
                 commands(problem));
-        assertTrue(problem.steps().stream().anyMatch(step -> step.risk().contains("messages")));
+        assertTrue(
+                problem.getStepsList().stream().anyMatch(step -> step.getRisk().contains("messages")));
     }
 
     @Test
@@ -103,15 +105,15 @@ class GroupProblemsTest {
         expectingOne.add("a");
         h.kill(h.broker("a", 1));
         h.pass(30_000);
-        long since = report().summary().sinceWallMs();
+        long since = report().summary().getSinceWallMs();
 
         h.follow(CoreHarness.OTHER);
         h.pass(5_000);
         h.lead(9);
         h.pass(30_000);
 
-        assertEquals("NO_WRITES", report().summary().code());
-        assertEquals(since, report().summary().sinceWallMs());
+        assertEquals("NO_WRITES", report().summary().getCode());
+        assertEquals(since, report().summary().getSinceWallMs());
     }
 
     @Test
@@ -119,13 +121,13 @@ class GroupProblemsTest {
         h.group("a", 1);
         assertEquals(
                 "1 of 1 group has no replica that could take over: a",
-                report().summary().text());
-        assertTrue(commands(report().worst().get(0)).contains("mqctl group expect C/a --replicas 1"));
+                report().summary().getText());
+        assertTrue(commands(report().summary().getWorst(0)).contains("mqctl group expect C/a --replicas 1"));
 
         expectingOne.add("a");
 
-        assertTrue(report().summary().isWell());
-        assertEquals(List.of(), report().worst());
+        assertEquals("ALL_WELL", report().summary().getCode());
+        assertEquals(List.of(), report().summary().getWorstList());
     }
 
     @Test
@@ -140,6 +142,6 @@ class GroupProblemsTest {
         h.group("a $(reboot)'", 1);
         assertEquals(
                 "mqctl group describe 'C/a $(reboot)'\\'''",
-                commands(report().worst().get(0)).get(0));
+                commands(report().summary().getWorst(0)).get(0));
     }
 }

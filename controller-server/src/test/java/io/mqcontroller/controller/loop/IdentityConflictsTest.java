@@ -1,11 +1,10 @@
 package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.controller.api.ConnectionId;
-import io.mqcontroller.controller.api.ControllerService.GroupQuery;
 import io.mqcontroller.controller.api.ControllerService.Register;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.loop.Agents.Agent;
@@ -65,13 +64,6 @@ class IdentityConflictsTest {
         return h.group("g").replicas().get(agent.id()).address();
     }
 
-    private GroupDetails details() {
-        return h.ask(RequestHandler::groups, new GroupQuery("", "g", Optional.empty(), 0))
-                .value()
-                .groups()
-                .get(0);
-    }
-
     @Test
     void copyStaysRejectedWhileItsOriginalIsFrozenOrDead() {
         Agent copy = rejectedCopyOf(slave);
@@ -87,13 +79,14 @@ class IdentityConflictsTest {
     void copyIsShownUntilItIsStopped() {
         Agent copy = rejectedCopyOf(slave);
         agents.pass(1_500);
-        assertEquals(List.of(copy.broker.address), details().replicas().get(1).rejectedCopies());
-        assertEquals(Reason.IDENTITY_CONFLICT, details().problem().orElseThrow().reason());
+        assertEquals(List.of(copy.broker.address), h.details("g").getReplicas(1).getRejectedCopiesList());
+        assertEquals(
+                Reason.IDENTITY_CONFLICT.name(), h.details("g").getProblem().getCode());
         assertEquals(
                 List.of(new ReplicaProblem(CoreHarness.key("g"), slave.id(), ReplicaProblem.Kind.IDENTITY_CONFLICT)),
                 h.core.view().problems().replicas());
         agents.pass(31_000);
-        assertEquals(Optional.empty(), details().problem());
+        assertFalse(h.details("g").hasProblem());
     }
 
     @Test
@@ -102,10 +95,10 @@ class IdentityConflictsTest {
         agents.pass(1_000);
         Agent copy = elsewhere(slave);
         assertEquals(Refusal.BROKER_ID_TAKEN, reportRejection(copy));
-        assertEquals(List.of(copy.broker.address), details().replicas().get(1).rejectedCopies());
+        assertEquals(List.of(copy.broker.address), h.details("g").getReplicas(1).getRejectedCopiesList());
         copy.register().value();
         assertEquals(copy.broker.address, recordedAddress(slave));
-        assertEquals(List.of(), details().replicas().get(1).rejectedCopies());
+        assertEquals(List.of(), h.details("g").getReplicas(1).getRejectedCopiesList());
     }
 
     @Test
@@ -127,7 +120,8 @@ class IdentityConflictsTest {
         elsewhere(slave).register().value();
         agents.pass(10_000);
         assertEquals(Refusal.BROKER_ID_TAKEN, slave.beat().refusal());
-        assertEquals(List.of(slave.broker.address), details().replicas().get(1).rejectedCopies());
+        assertEquals(
+                List.of(slave.broker.address), h.details("g").getReplicas(1).getRejectedCopiesList());
     }
 
     @Test

@@ -2,19 +2,14 @@ package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.decide.ControllerZones;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
-import io.mqcontroller.controller.state.Durability;
-import io.mqcontroller.controller.state.StoreCondition;
-import io.mqcontroller.controller.state.Survival;
-import java.util.Collections;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.DurabilitySettings;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -33,43 +28,25 @@ class LostZoneTest {
     private List<Agent> start(String layout, int minimum) {
         h.lead(1);
         List<Agent> replicas = agents.group("g", layout.length());
-        Durability settings = new Durability(
-                true,
-                true,
-                minimum,
-                1,
-                false,
-                72,
-                "safe",
-                false,
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                Collections.emptySortedMap());
+        DurabilitySettings.Builder settings = DurabilitySettings.newBuilder()
+                .setAllAck(true)
+                .setSyncFlush(true)
+                .setMinInSyncReplicas(minimum);
         for (int i = 0; i < replicas.size(); i++) {
             String zone = layout.substring(i, i + 1).replace("-", "");
-            replicas.get(i).status = new AgentStatus(
-                    0,
-                    0,
-                    List.of(),
-                    zone,
-                    Optional.empty(),
-                    "",
-                    BrokerRelease.UNKNOWN,
-                    Optional.empty(),
-                    Optional.of(settings),
-                    0,
-                    StoreCondition.HEALTHY);
+            replicas.get(i).status = AgentStatus.newBuilder()
+                    .setZone(zone)
+                    .setDurability(settings)
+                    .build();
             replicas.get(i).beat().value();
         }
         return replicas;
     }
 
     private String verdict() {
-        return h.details("g").survives().stream()
-                .filter(survival -> survival.failure() == Survival.Failure.LOST_ZONE)
-                .map(survival -> survival.verdict() + " " + survival.obstacles())
+        return h.details("g").getSurvivesList().stream()
+                .filter(survival -> survival.getFailure().equals("LOST_ZONE"))
+                .map(survival -> survival.getVerdict() + " " + survival.getObstaclesList())
                 .findFirst()
                 .orElse("none");
     }

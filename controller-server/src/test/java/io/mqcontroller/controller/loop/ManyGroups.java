@@ -1,8 +1,6 @@
 package io.mqcontroller.controller.loop;
 
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
@@ -25,6 +23,8 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Entry;
 import io.mqcontroller.raft.core.EntryKind;
@@ -373,8 +373,13 @@ final class ManyGroups {
     private AgentHeartbeat heartbeat(int group, int id) {
         BrokerGroup now = group(group);
         boolean master = now.isMaster(new BrokerId(id));
-        List<AgentStatus.Slave> slaves =
-                master ? List.of(new AgentStatus.Slave(new BrokerId(3 - id), 0, 0, true, 0)) : List.of();
+        List<SlaveStatus> slaves = master
+                ? List.of(SlaveStatus.newBuilder()
+                        .setBrokerId(3 - id)
+                        .setConnected(true)
+                        .setLagMessages(0)
+                        .build())
+                : List.of();
         // A new group begins without messages; else its first election would wait for a replica that has more.
         long end = now.everElected() ? nowMs : 0;
         return new AgentHeartbeat(
@@ -394,7 +399,10 @@ final class ManyGroups {
                 false,
                 false,
                 "",
-                new AgentStatus(1_500, 0, slaves, "", Optional.empty(), "", BrokerRelease.UNKNOWN),
+                AgentStatus.newBuilder()
+                        .setLeaseRemainingMs(1_500)
+                        .addAllSlaves(slaves)
+                        .build(),
                 HandOverReport.NONE,
                 nowMs,
                 false,

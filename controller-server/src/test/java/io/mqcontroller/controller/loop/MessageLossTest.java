@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
 import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
@@ -18,13 +17,14 @@ import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MessageLoss.State;
 import io.mqcontroller.controller.state.Refusal;
-import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.controller.state.Tails;
 import io.mqcontroller.controller.state.Truncation;
 import io.mqcontroller.controller.state.Truncation.Acknowledged;
-import io.mqcontroller.controller.state.Truncations;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.TruncationReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,18 +61,12 @@ class MessageLossTest {
 
     private void report(Agent agent, Truncation... tails) {
         agent.broker.beating = true;
-        agent.status = new AgentStatus(
-                0,
-                0,
-                List.of(),
-                "",
-                Optional.empty(),
-                "",
-                BrokerRelease.UNKNOWN,
-                Optional.of(new Truncations(List.of(tails), 0, 2)),
-                Optional.empty(),
-                0,
-                StoreCondition.HEALTHY);
+        agent.status = AgentStatus.newBuilder()
+                .setTruncations(TruncationReport.newBuilder()
+                        .setCountedEpoch(2)
+                        .addAllTruncations(
+                                Stream.of(tails).map(LossCodec::encode).toList()))
+                .build();
         agents.pass(2_000);
     }
 
@@ -108,10 +102,10 @@ class MessageLossTest {
         write(9_000, 1_000);
         failOver(1_000);
         assertEquals(8_000, onlyLoss().bytes());
-        assertEquals("LOST_MESSAGES", h.problems().summary().code());
+        assertEquals("LOST_MESSAGES", h.problems().summary().getCode());
         assertEquals(
-                Optional.of(Reason.NO_OTHER_IN_SYNC),
-                h.details("g").problem().orElseThrow().replicaReason());
+                Reason.NO_OTHER_IN_SYNC.name(),
+                h.details("g").getReplicaProblem().getCode());
 
         report(Tails.open("t"));
         assertEquals(
@@ -119,7 +113,7 @@ class MessageLossTest {
                 onlyLoss().text());
         assertEquals(
                 "1 of 1 group has lost 364 messages that may have been acknowledged: g",
-                h.problems().summary().text());
+                h.problems().summary().getText());
 
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.OPEN, 300));
         assertEquals(64, onlyLoss().lostMessages());
@@ -128,7 +122,7 @@ class MessageLossTest {
         report(Tails.of("t", Acknowledged.POSSIBLE, Truncation.State.RESENT, 364));
         assertEquals(State.RECOVERED, onlyLoss().state());
         assertEquals(1, h.events(Kind.LOSS_RESOLVED).size());
-        assertEquals(0, h.problems().summary().critical());
+        assertEquals(0, h.problems().summary().getCritical());
         report();
         assertEquals(List.of(), h.group("g").losses());
     }

@@ -3,13 +3,14 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ class PreferredMastersTest {
     }
 
     private static AgentStatus equal(List<Agent> members, Agent master) {
-        List<AgentStatus.Slave> slaves = new ArrayList<>();
+        List<SlaveStatus> slaves = new ArrayList<>();
         members.stream()
                 .filter(other -> other != master)
                 .forEach(other -> slaves.add(Agents.slave(other.id().value(), 0)));

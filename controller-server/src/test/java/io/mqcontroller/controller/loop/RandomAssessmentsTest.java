@@ -3,7 +3,6 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.AgentStatus;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerService.Elected;
 import io.mqcontroller.controller.api.HandOverOrder;
@@ -21,6 +20,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.SyncStateSet;
 import io.mqcontroller.mqctl.InProcessMqctl.Result;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -142,7 +142,8 @@ class RandomAssessmentsTest {
                     .map(ProblemReport.Noted::reason)
                     .findFirst();
             assertEquals(
-                    s.h.details("g").verdicts().orElseThrow().problems().stream()
+                    s.h.details("g").getAssessment().getProblemsList().stream()
+                            .map(GroupProblem.Reason::valueOf)
                             .findFirst(),
                     reported);
             assertEquals(
@@ -207,7 +208,7 @@ class RandomAssessmentsTest {
                 agents.pass(random.nextInt(4_000));
                 disturb(any());
             }
-            List<AgentStatus.Slave> connected = agents.all.stream()
+            List<SlaveStatus> connected = agents.all.stream()
                     .filter(agent -> agent.broker.beating && random.nextInt(6) > 0)
                     .map(agent -> Agents.slave(agent.broker.id, random.nextInt(200)))
                     .toList();

@@ -2,10 +2,9 @@ package io.mqcontroller.controller.loop;
 
 import static io.mqcontroller.controller.loop.CoreHarness.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.loop.Agents.Agent;
@@ -45,13 +44,6 @@ class RecordCorrectionsTest {
         assertTrue(h.group("g").masterEpoch() > aboveEpoch, h.group("g")::toString);
     }
 
-    private GroupDetails details() {
-        return h.ask(RequestHandler::groups, new GroupQuery("", "g", Optional.empty(), 0))
-                .value()
-                .groups()
-                .get(0);
-    }
-
     @Test
     void realMasterIsElectedAboveItsEpochEvenIfItsSlaveReportsMore() {
         h.alter("g", 1, 1, ids(1, 3), h.group("g").syncStateSet().epoch()).value();
@@ -59,7 +51,7 @@ class RecordCorrectionsTest {
         all.get(0).broker.maxOffset += 100;
         agents.pass(500);
         assertEquals(
-                Reason.MASTER_NOT_CONFIRMED, details().problem().orElseThrow().reason());
+                Reason.MASTER_NOT_CONFIRMED.name(), h.details("g").getProblem().getCode());
         agents.pass(3_000);
         assertMaster(2, 7);
         assertTrue(h.group("g").syncStateSet().epoch() > 20);
@@ -126,7 +118,7 @@ class RecordCorrectionsTest {
 
     @Test
     void fencedMasterIsNotShownAsWritable() {
-        assertEquals(Optional.empty(), details().problem());
+        assertFalse(h.details("g").hasProblem());
         all.get(0).known = new KnownState(h.group("g").master(), 1, h.group("g").syncStateSet(), true);
         agents.pass(2_000);
         assertEquals(
@@ -138,8 +130,9 @@ class RecordCorrectionsTest {
     void unfitSlaveInTheSetIsAProblemWithItsCause() {
         all.get(1).unfit = "its master's port is closed";
         agents.pass(2_000);
-        assertEquals(Reason.REPLICA_UNFIT, details().problem().orElseThrow().reason());
-        assertEquals("its master's port is closed", details().replicas().get(1).unfit());
+        assertEquals(Reason.REPLICA_UNFIT.name(), h.details("g").getProblem().getCode());
+        assertEquals(
+                "its master's port is closed", h.details("g").getReplicas(1).getUnfit());
         assertEquals(
                 List.of(new ReplicaProblem(CoreHarness.key("g"), new BrokerId(2), ReplicaProblem.Kind.UNFIT)),
                 h.core.view().problems().replicas());

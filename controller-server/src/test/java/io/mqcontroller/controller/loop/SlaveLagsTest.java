@@ -3,10 +3,9 @@ package io.mqcontroller.controller.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.controller.api.ControllerService.GroupQuery;
-import io.mqcontroller.controller.api.SlaveLag;
+import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.raft.core.NodeId;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,18 +30,16 @@ class SlaveLagsTest {
     }
 
     private SlaveLag lag() {
-        return h.ask(RequestHandler::groups, new GroupQuery("", "g", Optional.empty(), 0))
-                .value()
-                .groups()
-                .get(0)
-                .replicas()
-                .get(1)
-                .lag();
+        return h.details("g").getReplicas(1).getLag();
+    }
+
+    private static SlaveLag.Builder byHeartbeats() {
+        return SlaveLag.newBuilder().setSource(LagSource.HEARTBEATS);
     }
 
     @Test
     void oneThatHasEverythingIsNotBehind() {
-        assertEquals(new SlaveLag(0, 0, -1, 0, SlaveLag.Source.HEARTBEATS), lag());
+        assertEquals(byHeartbeats().setBytes(0).setMs(0).build(), lag());
     }
 
     @Test
@@ -50,13 +47,12 @@ class SlaveLagsTest {
         write(500);
         h.pass(10_000);
 
-        assertEquals(500, lag().bytes());
-        assertTrue(lag().ms() >= 8_000 && lag().ms() <= 10_000, lag().toString());
+        assertEquals(500, lag().getBytes());
+        assertTrue(lag().getMs() >= 8_000 && lag().getMs() <= 10_000, lag().toString());
 
         copy();
         h.pass(2_000);
-        assertEquals(0, lag().bytes());
-        assertEquals(0, lag().ms());
+        assertEquals(byHeartbeats().setBytes(0).setMs(0).build(), lag());
     }
 
     @Test
@@ -67,7 +63,7 @@ class SlaveLagsTest {
             h.pass(1_000);
         }
 
-        assertTrue(lag().ms() >= 4_000 && lag().ms() <= 7_000, lag().toString());
+        assertTrue(lag().getMs() >= 4_000 && lag().getMs() <= 7_000, lag().toString());
     }
 
     @Test
@@ -76,8 +72,8 @@ class SlaveLagsTest {
             write(100);
             copy();
             h.pass(100);
-            assertTrue(lag().ms() <= 1_000, lag().toString());
-            assertEquals(0, lag().aheadBytes());
+            assertTrue(lag().getMs() <= 1_000, lag().toString());
+            assertEquals(0, lag().getAheadBytes());
         }
     }
 
@@ -86,7 +82,7 @@ class SlaveLagsTest {
         h.broker("g", 2).maxOffset += 700;
         h.pass(3_000);
 
-        assertEquals(new SlaveLag(-1, -1, -1, 700, SlaveLag.Source.HEARTBEATS), lag());
+        assertEquals(byHeartbeats().setAheadBytes(700).build(), lag());
     }
 
     @Test
@@ -94,6 +90,6 @@ class SlaveLagsTest {
         h.follow(new NodeId("n2"));
         h.lead(9);
 
-        assertEquals(SlaveLag.UNKNOWN, lag());
+        assertEquals(byHeartbeats().build(), lag());
     }
 }

@@ -2,15 +2,12 @@ package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
-import io.mqcontroller.controller.state.Durability;
-import io.mqcontroller.controller.state.StoreCondition;
-import java.util.Collections;
+import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.DurabilitySettings;
+import io.mqcontroller.proto.controller.Survival;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -23,37 +20,19 @@ class SurvivalTest {
     private final Agent two = replicas.get(1);
 
     private static void configure(Agent agent, boolean allAck, boolean syncFlush) {
-        agent.status = new AgentStatus(
-                0,
-                0,
-                List.of(),
-                "",
-                Optional.empty(),
-                "",
-                BrokerRelease.UNKNOWN,
-                Optional.empty(),
-                Optional.of(new Durability(
-                        allAck,
-                        syncFlush,
-                        1,
-                        1,
-                        false,
-                        72,
-                        "safe",
-                        false,
-                        false,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Collections.emptySortedMap())),
-                0,
-                StoreCondition.HEALTHY);
+        agent.status = AgentStatus.newBuilder()
+                .setDurability(DurabilitySettings.newBuilder()
+                        .setAllAck(allAck)
+                        .setSyncFlush(syncFlush)
+                        .setMinInSyncReplicas(1)
+                        .setInSyncReplicas(1))
+                .build();
         agent.beat().value();
     }
 
     private String verdicts() {
-        return h.details("g").survives().stream()
-                .map(survival -> survival.verdict().name())
+        return h.details("g").getSurvivesList().stream()
+                .map(Survival::getVerdict)
                 .collect(Collectors.joining(" "));
     }
 
@@ -70,7 +49,7 @@ class SurvivalTest {
         assertEquals("NO NO NO NO", verdicts());
         assertEquals(
                 List.of("allAckInSyncStateSet = true", "flushDiskType = SYNC_FLUSH"),
-                h.details("g").survives().get(1).settings());
+                h.details("g").getSurvives(1).getSettingsList());
     }
 
     @Test

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.mqcontroller.controller.api.AgentRole;
-import io.mqcontroller.controller.api.AgentStatus;
-import io.mqcontroller.controller.api.BrokerRelease;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.HandOverReport;
@@ -21,6 +19,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
@@ -199,7 +198,7 @@ class AgentConnectionTest {
                                 .setDurableOffset(80)
                                 .setTailKept(true))
                         .setUnfit("disk\n\"full\"")
-                        .setStatus(io.mqcontroller.proto.controller.AgentStatus.newBuilder()
+                        .setStatus(AgentStatus.newBuilder()
                                 .setFencings(2)
                                 .setZone("zone-a")
                                 .setBrokerVersion("5.5.1\033[2J\233")
@@ -242,14 +241,18 @@ class AgentConnectionTest {
                         false,
                         false,
                         "disk  full ",
-                        new AgentStatus(
-                                1_500,
-                                2,
-                                List.of(new AgentStatus.Slave(new BrokerId(2), 10, 20, true, -1)),
-                                "zone-a",
-                                Optional.empty(),
-                                "",
-                                new BrokerRelease("5.5.1 [2J ", "x".repeat(Limits.MAX_TEXT_LENGTH))),
+                        AgentStatus.newBuilder()
+                                .setLeaseRemainingMs(1_500)
+                                .setFencings(2)
+                                .addSlaves(SlaveStatus.newBuilder()
+                                        .setBrokerId(2)
+                                        .setLagBytes(10)
+                                        .setLagMs(20)
+                                        .setConnected(true))
+                                .setZone("zone-a")
+                                .setBrokerVersion("5.5.1 [2J ")
+                                .setBrokerVersionWarning("x".repeat(Limits.MAX_TEXT_LENGTH))
+                                .build(),
                         HandOverReport.NONE,
                         60_000,
                         true,
@@ -592,8 +595,7 @@ class AgentConnectionTest {
         bad.add(request().setHeartbeat(heartbeat().setRoleEpoch(-1)).build());
         bad.add(request().setHeartbeat(heartbeat().clearRole()).build());
         bad.add(request().setHeartbeat(heartbeat().setRoleValue(77)).build());
-        io.mqcontroller.proto.controller.AgentStatus.Builder crowd =
-                io.mqcontroller.proto.controller.AgentStatus.newBuilder();
+        io.mqcontroller.proto.controller.AgentStatus.Builder crowd = AgentStatus.newBuilder();
         for (int i = 1; i <= 257; i++) {
             crowd.addSlaves(SlaveStatus.newBuilder().setBrokerId(i));
         }

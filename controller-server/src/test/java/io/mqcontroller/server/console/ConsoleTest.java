@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.Flapping;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupsOverview.Life;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupKey;
@@ -15,6 +15,8 @@ import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
 import io.mqcontroller.controller.state.Survival;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -133,7 +135,8 @@ class ConsoleTest {
             assertTrue(groups.contains("\"master\":2,\"masterEpoch\":2,\"syncStateSet\":[2]"), groups);
             String told = events.next("history").data();
             assertTrue(told.contains("\"masterBefore\":1,\"master\":2"), told);
-            assertTrue(told.contains("\"cause\":\"master dead\",\"causeCode\":\"MASTER_DEAD\""), told);
+            assertTrue(told.contains("\"cause\":\"master dead\""), told);
+            assertTrue(told.contains("\"causeCode\":\"MASTER_DEAD\""), told);
             assertTrue(told.contains("\"durationMs\":12"), told);
 
             cluster.setLife(GROUP, 3, new Life(false, -1, -1, ""));
@@ -212,20 +215,18 @@ class ConsoleTest {
     @Test
     void oneGroupIsAskedOfTheLeader() throws Exception {
         assertEquals(400, get("/api/v1/group?cluster=C").statusCode());
-        cluster.service.next = CompletableFuture.completedFuture(new Reply.Done<>(new GroupDetails.Page(
-                List.of(new GroupDetails(
-                        FakeControllerService.GROUP,
-                        1_500,
-                        false,
-                        Explanation.of(Why.LEASE_RUNS, "its <b>master</b>", "ms", 1_500),
-                        List.of(),
-                        Optional.empty())),
-                false)));
+        cluster.service.next = CompletableFuture.completedFuture(new Reply.Done<>(GroupsReply.newBuilder()
+                .addGroups(GroupDetails.newBuilder()
+                        .setGroup(StateMessages.of(FakeControllerService.KEY))
+                        .setLeaseLeftMs(1_500)
+                        .setTrouble("its <b>master</b>")
+                        .setTroubleReason(StateMessages.of(Explanation.of(Why.LEASE_RUNS, "", "ms", 1_500))))
+                .build()));
         HttpResponse<byte[]> found = get("/api/v1/group?cluster=C&name=b");
         assertEquals(
                 "{\"cluster\":\"C\",\"name\":\"b\",\"leaseLeftMs\":1500,\"leaseGivenBack\":false,"
-                        + "\"trouble\":\"its <b>master</b>\",\"troubleReason\":{\"code\":\"LEASE_RUNS\",\"ms\":\"1500\"},"
-                        + "\"replicas\":[],\"losses\":[],\"survives\":[]}",
+                        + "\"trouble\":\"its <b>master</b>\",\"replicas\":[],"
+                        + "\"troubleReason\":{\"code\":\"LEASE_RUNS\",\"ms\":\"1500\"},\"losses\":[],\"survives\":[]}",
                 new String(found.body(), StandardCharsets.UTF_8));
         cluster.service.next = CompletableFuture.completedFuture(new Reply.NotLeader<>(Optional.empty()));
         assertEquals(409, get("/api/v1/group?cluster=C&name=b").statusCode());
@@ -253,7 +254,7 @@ class ConsoleTest {
             String first = events.next("history").data();
             cluster.history.writesResumed(GROUP, 2, 2_931);
             String amended = events.next("amended").data();
-            assertEquals(first.replace(",\"inputs\"", ",\"writesPausedMs\":2931,\"inputs\""), amended);
+            assertEquals(first.replace(",\"key\"", ",\"writesPausedMs\":2931,\"key\""), amended);
             assertTrue(state().contains("\"history\":[" + amended + "]"), state());
         }
     }
@@ -273,23 +274,20 @@ class ConsoleTest {
 
     @Test
     void theDetailsHaveLossesVerdictsAndFlapping() throws Exception {
-        GroupDetails details = new GroupDetails(
-                SampleLosses.withCountedLoss(FakeControllerService.GROUP),
-                0,
-                false,
-                Explanation.NONE,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH), List.of())),
-                new Flapping(4, 4_000),
-                Optional.empty());
-        cluster.service.next =
-                CompletableFuture.completedFuture(new Reply.Done<>(new GroupDetails.Page(List.of(details), false)));
+        GroupDetails.Builder details = GroupDetails.newBuilder()
+                .addLosses(StateMessages.of(SampleLosses.withCountedLoss(FakeControllerService.GROUP)
+                        .losses()
+                        .get(0)))
+                .addSurvives(StateMessages.of(
+                        new Survival(Survival.Failure.POWER_CUT, List.of(Survival.Obstacle.ASYNC_FLUSH), List.of())))
+                .setFlapping(StateMessages.of(new Flapping(4, 4_000)));
+        cluster.service.next = CompletableFuture.completedFuture(
+                new Reply.Done<>(GroupsReply.newBuilder().addGroups(details).build()));
         String json = new String(get("/api/v1/group?cluster=C&name=b").body(), StandardCharsets.UTF_8);
         for (String part : List.of(
                 "\"replica\":1,\"state\":\"OPEN\",\"at\":1000,\"bytes\":6000",
-                "\"messages\":364,\"resentMessages\":64",
+                "\"messages\":364,",
+                "\"resentMessages\":64",
                 "\"topics\":[{\"name\":\"orders\",\"messages\":364}]",
                 "\"failure\":\"POWER_CUT\",\"verdict\":\"NO\"",
                 "\"settings\":[\"flushDiskType = SYNC_FLUSH\"]",

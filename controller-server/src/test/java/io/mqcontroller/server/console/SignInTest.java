@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.api.ControllerService.Drain;
 import io.mqcontroller.controller.api.ControllerService.ElectMaster;
 import io.mqcontroller.controller.api.ControllerService.SwitchOver;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
@@ -174,8 +174,9 @@ class SignInTest {
         assertTrue(named.designate());
         assertEquals(Optional.of(new BrokerId(2)), named.requester());
 
-        cluster.service.next = CompletableFuture.completedFuture(
-                new Reply.Done<>(new GroupDetails.Page(List.of(FakeControllerService.details()), false)));
+        cluster.service.next = CompletableFuture.completedFuture(new Reply.Done<>(GroupsReply.newBuilder()
+                .addGroups(FakeControllerService.details())
+                .build()));
         HttpResponse<String> refused = post("/api/v1/elect", REPLICA, cookie);
         assertEquals(409, refused.statusCode(), refused.body());
         assertEquals(5, cluster.service.calls.size());

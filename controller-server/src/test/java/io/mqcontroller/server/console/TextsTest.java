@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.mqcontroller.controller.history.EventCause;
-import io.mqcontroller.controller.reports.ExplainedProblem;
+import io.mqcontroller.controller.reports.StepKind;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Explanation.Why;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
@@ -69,7 +69,7 @@ class TextsTest {
 
     @Test
     void eachProblemAndReasonAndWhatToDoIsTranslated() throws IOException {
-        Set<String> codes = Stream.of(Reason.values(), Effect.values(), ExplainedProblem.Kind.values())
+        Set<String> codes = Stream.of(Reason.values(), Effect.values(), StepKind.values())
                 .flatMap(Stream::of)
                 .map(Enum::name)
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.GroupProblems;
-import io.mqcontroller.controller.api.LogComparison;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.api.SlaveLag;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -56,9 +54,11 @@ class AlarmRulesTest {
     private static final Pattern RULE = Pattern.compile(
             "- alert: (\\w+)\n(?: +#.*\n)? +expr: (.+)\n(?: +for: (\\w+)\n)? +labels: \\{severity: (\\w+)}");
     private static final ProblemReport PROBLEMS = new ProblemReport(
-            new ProblemReport.Summary("NO_WRITES", GroupProblem.Severity.CRITICAL, "", 0, 1, 1, 1, 0, 0),
-            Map.of(new GroupKey("c", "g"), new ProblemReport.Noted(GroupProblem.Reason.NO_MASTER, 0)),
-            List.of());
+            io.mqcontroller.proto.controller.GroupProblems.newBuilder()
+                    .setCode("NO_WRITES")
+                    .setCritical(1)
+                    .build(),
+            Map.of(new GroupKey("c", "g"), new ProblemReport.Noted(GroupProblem.Reason.NO_MASTER, 0)));
     private static final NodeId SELF = new NodeId("n0");
     private static final NodeId PEER = new NodeId("n1");
 
@@ -146,8 +146,6 @@ class AlarmRulesTest {
                 new BrokerId(2),
                 SlaveView.State.RUNNING,
                 new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED));
-        LogComparison log = new LogComparison(
-                LogComparison.State.DAMAGED, 10, 5, OptionalLong.empty(), 3, 0, OptionalLong.of(7), "", 0);
         AgentsView agents = new AgentsView(
                 1,
                 1,
@@ -158,7 +156,7 @@ class AlarmRulesTest {
                 3_200,
                 4_096,
                 List.of(slave),
-                List.of(new LogView(slave.group(), new BrokerId(2), log)),
+                List.of(new LogView(slave.group(), new BrokerId(2), 3, true)),
                 Optional.of(new AgentsView.Certificate(slave.group(), new BrokerId(2), 1)));
         ControllerView view = new ControllerView(
                 ClusterMetadata.EMPTY

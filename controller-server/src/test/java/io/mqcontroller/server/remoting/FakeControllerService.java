@@ -4,25 +4,23 @@ import io.mqcontroller.controller.api.AssessedView;
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.Drained;
-import io.mqcontroller.controller.api.GroupDetails;
 import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.LogOrder;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
-import io.mqcontroller.controller.api.SlaveLag;
+import io.mqcontroller.controller.reports.StateMessages;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
-import io.mqcontroller.controller.state.Candidacy;
-import io.mqcontroller.controller.state.Explanation;
-import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LogMark;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Replica;
-import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.ReplicaDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -87,25 +85,11 @@ public final class FakeControllerService implements ControllerService {
 
     /** All of {@link #GROUP}, whose master is alive. */
     public static GroupDetails details() {
-        Replica master = GROUP.replicas().get(new BrokerId(1));
-        GroupDetails.OfReplica ofMaster = new GroupDetails.OfReplica(
-                master,
-                new ReplicaReport(true, 3, 3, 100, 0, 5, Fitness.FIT, Candidacy.UNKNOWN, 0, false),
-                "",
-                100,
-                10_000,
-                List.of(),
-                Explanation.NONE,
-                Explanation.NONE,
-                Optional.empty(),
-                Optional.empty(),
-                SlaveLag.UNKNOWN,
-                List.of(),
-                "",
-                false,
-                "",
-                0);
-        return new GroupDetails(GROUP, 0, false, Explanation.NONE, List.of(ofMaster), Optional.empty());
+        return GroupDetails.newBuilder()
+                .setGroup(StateMessages.of(KEY))
+                .setMaster(1)
+                .addReplicas(ReplicaDetails.newBuilder().setBrokerId(1).setAlive(true))
+                .build();
     }
 
     @Override
@@ -149,8 +133,8 @@ public final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public CompletionStage<Reply<GroupDetails.Page>> groups(GroupQuery query) {
-        return answer(query, new GroupDetails.Page(List.of(), false));
+    public CompletionStage<Reply<GroupsReply>> groups(GroupQuery query) {
+        return answer(query, GroupsReply.getDefaultInstance());
     }
 
     @Override

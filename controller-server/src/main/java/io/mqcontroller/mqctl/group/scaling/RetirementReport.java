@@ -2,10 +2,10 @@ package io.mqcontroller.mqctl.group.scaling;
 
 import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.report.Cell;
-import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.wire.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +44,13 @@ record RetirementReport(
                     "consumerGroup", remainder.consumerGroup(),
                     "messages", remainder.messages(),
                     "abandoned", givenUp,
-                    "until", Problems.time(untilWallMs)));
+                    "until", JsonView.time(untilWallMs)));
         }
         Report report = new Report("Retirement")
                 .field("group", group.toString())
                 .field("state", state)
                 .field("remaining", fields)
-                .field("earliestEnd", Problems.time(forecast().earliestWallMs().orElse(0)))
+                .field("earliestEnd", JsonView.time(forecast().earliestWallMs().orElse(0)))
                 .field(
                         "downReplicas",
                         down.stream().map(ReplicaDetails::getAddress).toList())

@@ -3,7 +3,6 @@ package io.mqcontroller.mqctl.group.truncated;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
-import io.mqcontroller.mqctl.report.JsonText;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.config.Plural;
@@ -12,6 +11,7 @@ import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
+import io.mqcontroller.wire.json.JsonTree;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -120,7 +120,7 @@ final class ExportCommand extends SavedMessagesCommand {
             json.writeStartObject();
             for (Map.Entry<String, Object> field : fields.entrySet()) {
                 json.writeFieldName(field.getKey());
-                JsonText.write(json, field.getValue());
+                JsonTree.write(json, field.getValue());
             }
             json.writeFieldName("body");
             if (text) {

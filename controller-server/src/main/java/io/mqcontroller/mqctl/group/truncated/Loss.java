@@ -12,6 +12,7 @@ import io.mqcontroller.proto.controller.MessageLoss;
 import io.mqcontroller.proto.controller.TruncatedTopic;
 import io.mqcontroller.proto.controller.TruncationAck;
 import io.mqcontroller.proto.controller.TruncationSummary;
+import io.mqcontroller.wire.json.JsonView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,21 @@ import java.util.stream.Collectors;
 
 /** Describes one estimated or counted loss of a group. */
 public record Loss(GroupDetails group, MessageLoss details) {
+
+    private static final JsonView<MessageLoss> LOSS = JsonView.of(MessageLoss.getDefaultInstance())
+            .rename("brokerId", "replica")
+            .set("state", loss -> loss.getState().toLowerCase(Locale.ROOT))
+            .time("atWallMs", "time")
+            .set("estimated", loss -> !loss.hasTruncation())
+            .set("mayBeAcknowledged", loss -> !loss.getState().equals("HARMLESS"))
+            .omit("masterEpoch", "truncation", "text");
+
+    private static final JsonView<TruncationSummary> TAIL = JsonView.of(TruncationSummary.getDefaultInstance())
+            .time("firstStoredWallMs", "firstStored")
+            .time("lastStoredWallMs", "lastStored")
+            .nullIfEmpty("resendError")
+            .omit("id", "truncatedAtWallMs", "fromOffset", "firstEpoch", "lastEpoch", "bytes", "internalRecords")
+            .omit("acknowledged", "state");
     /** The losses that the controllers have recorded. */
     public static List<Loss> recordedIn(GroupDetails group) {
         return group.getLossesList().stream().map(loss -> new Loss(group, loss)).toList();
@@ -107,50 +123,14 @@ public record Loss(GroupDetails group, MessageLoss details) {
     }
 
     public Map<String, Object> fields() {
-        TruncationSummary tail = details.getTruncation();
         Map<String, Object> fields = Report.object(
                 "cluster",
                 group.getGroup().getCluster(),
                 "group",
-                group.getGroup().getBrokerName(),
-                "replica",
-                details.getBrokerId(),
-                "id",
-                details.getId(),
-                "state",
-                state(),
-                "time",
-                Problems.time(details.getAtWallMs()),
-                "estimated",
-                !details.hasTruncation(),
-                "unclean",
-                details.getUnclean(),
-                "mayBeAcknowledged",
-                !details.getState().equals("HARMLESS"),
-                "bytes",
-                details.getBytes());
-        Map<String, Object> counted = Report.object(
-                "messages",
-                tail.getMessages(),
-                "resentMessages",
-                tail.getResentMessages(),
-                "unreadableBytes",
-                tail.getUnreadableBytes(),
-                "firstStored",
-                Problems.time(tail.getFirstStoredWallMs()),
-                "lastStored",
-                Problems.time(tail.getLastStoredWallMs()),
-                "topicCount",
-                tail.getTopicCount(),
-                "topics",
-                tail.getTopicsList().stream()
-                        .map(topic -> Report.object("topic", topic.getTopic(), "messages", topic.getMessages()))
-                        .toList(),
-                "directory",
-                tail.getDirectory(),
-                "resendError",
-                tail.getResendError().isEmpty() ? null : tail.getResendError());
-        counted.forEach((name, value) -> fields.put(name, details.hasTruncation() ? value : null));
+                group.getGroup().getBrokerName());
+        fields.putAll(LOSS.fields(details));
+        TAIL.fields(details.getTruncation())
+                .forEach((name, value) -> fields.put(name, details.hasTruncation() ? value : null));
         return fields;
     }
 }

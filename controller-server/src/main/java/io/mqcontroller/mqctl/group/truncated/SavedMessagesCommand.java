@@ -1,18 +1,26 @@
 package io.mqcontroller.mqctl.group.truncated;
 
-import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.TruncatedMessage;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
+import io.mqcontroller.wire.json.JsonView;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** Base class of the commands that read saved messages. A loss that cannot be read fails the command, but not the other losses. */
 abstract class SavedMessagesCommand extends LossCommand {
+
+    private static final JsonView<TruncatedMessage> JSON = JsonView.of(TruncatedMessage.getDefaultInstance())
+            .time("bornWallMs", "born")
+            .time("storedWallMs", "stored")
+            .time("deliverAtWallMs", "deliverAt")
+            .rename("bodyBytes", "storedBodyBytes")
+            .omit("body", "properties", "flag", "reconsumeTimes", "bodyCompression");
+
     @Option(
             names = "--topic",
             paramLabel = "TOPIC",
@@ -42,34 +50,12 @@ abstract class SavedMessagesCommand extends LossCommand {
 
     /** The fields of a message, apart from its content. */
     static Map<String, Object> fields(Loss loss, TruncatedMessage message) {
-        return Report.object(
+        Map<String, Object> fields = Report.object(
                 "replica",
                 loss.details().getBrokerId(),
                 "truncation",
-                loss.details().getId(),
-                "offset",
-                message.getOffset(),
-                "topic",
-                message.getTopic(),
-                "queueId",
-                message.getQueueId(),
-                "messageId",
-                message.getMessageId(),
-                "keys",
-                message.getKeys(),
-                "tags",
-                message.getTags(),
-                "kind",
-                message.getKind(),
-                "born",
-                Problems.time(message.getBornWallMs()),
-                "stored",
-                Problems.time(message.getStoredWallMs()),
-                "deliverAt",
-                Problems.time(message.getDeliverAtWallMs()),
-                "storedBodyBytes",
-                message.getBodyBytes(),
-                "resent",
-                message.getResent());
+                loss.details().getId());
+        fields.putAll(JSON.fields(message));
+        return fields;
     }
 }

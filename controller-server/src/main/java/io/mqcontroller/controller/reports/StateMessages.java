@@ -1,0 +1,124 @@
+package io.mqcontroller.controller.reports;
+
+import io.mqcontroller.controller.api.Flapping;
+import io.mqcontroller.controller.api.SlaveLag;
+import io.mqcontroller.controller.replication.LossCodec;
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectionPause;
+import io.mqcontroller.controller.state.Explanation;
+import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.controller.state.Lifecycle;
+import io.mqcontroller.controller.state.MessageLoss;
+import io.mqcontroller.controller.state.Survival;
+import io.mqcontroller.proto.controller.GroupLifecycle;
+import io.mqcontroller.proto.controller.GroupName;
+import io.mqcontroller.proto.controller.GroupPhase;
+import io.mqcontroller.proto.controller.LagSource;
+import io.mqcontroller.proto.controller.Reason;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Converts values of the controller's state to the messages in which operators get them. */
+@NullMarked
+public final class StateMessages {
+
+    private StateMessages() {}
+
+    public static GroupName of(GroupKey key) {
+        return GroupName.newBuilder()
+                .setCluster(key.cluster())
+                .setBrokerName(key.brokerName())
+                .build();
+    }
+
+    public static GroupKey keyOf(GroupName name) {
+        return new GroupKey(name.getCluster(), name.getBrokerName());
+    }
+
+    /** 0 stands for none. */
+    public static long id(Optional<BrokerId> id) {
+        return id.map(BrokerId::value).orElse(0L);
+    }
+
+    public static List<Long> ids(Collection<BrokerId> ids) {
+        return ids.stream().map(BrokerId::value).toList();
+    }
+
+    public static io.mqcontroller.proto.controller.MessageLoss of(MessageLoss loss) {
+        var message = io.mqcontroller.proto.controller.MessageLoss.newBuilder()
+                .setId(loss.id())
+                .setBrokerId(loss.replica().value())
+                .setState(loss.state().name())
+                .setAtWallMs(loss.atWallMs())
+                .setBytes(loss.bytes())
+                .setUnclean(loss.isUnclean())
+                .setText(loss.text());
+        loss.estimate().ifPresent(estimate -> message.setMasterEpoch(estimate.masterEpoch()));
+        loss.truncation().map(LossCodec::encode).ifPresent(message::setTruncation);
+        return message.build();
+    }
+
+    public static io.mqcontroller.proto.controller.ElectionPause of(ElectionPause pause) {
+        return io.mqcontroller.proto.controller.ElectionPause.newBuilder()
+                .setAllGroups(pause.allGroups())
+                .setSinceWallMs(pause.sinceWallMs())
+                .setUntilWallMs(pause.untilWallMs())
+                .setBy(pause.by())
+                .setReason(pause.reason())
+                .build();
+    }
+
+    public static io.mqcontroller.proto.controller.Survival of(Survival survival) {
+        return io.mqcontroller.proto.controller.Survival.newBuilder()
+                .setFailure(survival.failure().name())
+                .setVerdict(survival.verdict().name())
+                .addAllObstacles(survival.obstacles().stream().map(Enum::name).toList())
+                .addAllSettings(survival.settings())
+                .setText(survival.text())
+                .build();
+    }
+
+    public static io.mqcontroller.proto.controller.Flapping of(Flapping flapping) {
+        return io.mqcontroller.proto.controller.Flapping.newBuilder()
+                .setElections(flapping.elections())
+                .setWindowMs(Flapping.WINDOW_MS)
+                .setFlapping(flapping.isFlapping())
+                .setBackoffMs(flapping.backoffMs())
+                .build();
+    }
+
+    public static Reason of(Explanation explanation) {
+        return Reason.newBuilder()
+                .setCode(explanation.why().map(Enum::name).orElse(""))
+                .putAllValues(explanation.values())
+                .build();
+    }
+
+    static GroupLifecycle of(GroupKey key, Lifecycle lifecycle) {
+        return GroupLifecycle.newBuilder()
+                .setGroup(of(key))
+                .setPhase(GroupPhase.valueOf("GROUP_PHASE_" + lifecycle.phase()))
+                .setSinceWallMs(lifecycle.sinceWallMs())
+                .setBy(lifecycle.by())
+                .build();
+    }
+
+    static io.mqcontroller.proto.controller.SlaveLag of(SlaveLag lag) {
+        var message = io.mqcontroller.proto.controller.SlaveLag.newBuilder()
+                .setAheadBytes(lag.aheadBytes())
+                .setSource(LagSource.valueOf(lag.source().name()));
+        ifKnown(lag.bytes(), message::setBytes);
+        ifKnown(lag.ms(), message::setMs);
+        ifKnown(lag.messages(), message::setMessages);
+        return message.build();
+    }
+
+    static void ifKnown(long value, LongConsumer field) {
+        if (value >= 0) {
+            field.accept(value);
+        }
+    }
+}

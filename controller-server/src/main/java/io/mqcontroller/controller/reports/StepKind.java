@@ -1,0 +1,27 @@
+package io.mqcontroller.controller.reports;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Names a step that an operator can take against a problem. The name is a code that users rely on. */
+@NullMarked
+public enum StepKind {
+    LOOK,
+    START_REPLICAS,
+    ADD_REPLICA,
+    REPAIR_LOG,
+    FREE_DISK_SPACE,
+    FORESEE_FIRST_ELECTION,
+    REMOVE_REPLICA,
+    EXPECT_ONE_REPLICA,
+    LIST_TRUNCATED,
+    RESEND_TRUNCATED,
+    DISMISS_LOSS,
+    RESUME_ELECTIONS,
+    FORESEE_UNCLEAN_ELECTION,
+    ELECT_WITH_LOSS,
+    /** This step and the next come only from a leader of an older release. */
+    ALLOW_UNCLEAN_ELECTION,
+    FORBID_UNCLEAN_ELECTION,
+    REMOVE_GROUP,
+    STOP_COPY
+}

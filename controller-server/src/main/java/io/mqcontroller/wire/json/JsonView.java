@@ -1,0 +1,169 @@
+package io.mqcontroller.wire.json;
+
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.MapEntry;
+import com.google.protobuf.Message;
+import io.mqcontroller.proto.controller.GroupName;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts one type of protobuf message to the fields of a JSON object, for {@link JsonTree}.
+ *
+ * <p>By default each field of the schema appears under its name in lowerCamelCase, so a new field needs no code here. An enum is
+ * its name in lower case, and a message or optional field that is not set is null. A view lists only where the released JSON
+ * differs from that. Protobuf's own printer cannot produce it: it quotes 64-bit numbers.
+ *
+ * <p>A view is set up once, in a constant. It rejects a name that it does not have.
+ */
+public final class JsonView<M extends Message> {
+
+    private static final Object ABSENT = new Object();
+
+    /** @param isEmpty whether the message has the default value there */
+    private record Field<M>(Function<M, @Nullable Object> value, Predicate<M> isEmpty) {}
+
+    private final Map<String, Field<M>> fields = new LinkedHashMap<>();
+
+    private JsonView() {}
+
+    /** @param type any message of the type */
+    public static <M extends Message> JsonView<M> of(M type) {
+        JsonView<M> view = new JsonView<>();
+        for (FieldDescriptor field : type.getDescriptorForType().getFields()) {
+            Predicate<M> isEmpty = message ->
+                    field.isRepeated() ? message.getRepeatedFieldCount(field) == 0 : !message.hasField(field);
+            view.fields.put(
+                    field.getJsonName(),
+                    new Field<>(
+                            message -> field.hasPresence() && isEmpty.test(message)
+                                    ? null
+                                    : plain(field, message.getField(field)),
+                            isEmpty));
+        }
+        return view;
+    }
+
+    private static Object plain(FieldDescriptor field, Object value) {
+        if (value instanceof List<?> list && field.isMapField()) {
+            SortedMap<String, Object> entries = new TreeMap<>();
+            for (Object element : list) {
+                MapEntry<?, ?> entry = (MapEntry<?, ?>) element;
+                entries.put(entry.getKey().toString(), plain(field, entry.getValue()));
+            }
+            return entries;
+        } else if (value instanceof List<?> list) {
+            return list.stream().map(element -> plain(field, element)).toList();
+        } else if (value instanceof Message message) {
+            return of(message).fields(message);
+        }
+        return value instanceof EnumValueDescriptor constant
+                ? constant.getName().toLowerCase(Locale.ROOT)
+                : value;
+    }
+
+    /** A new map, to which the caller may add what the message does not tell. */
+    public Map<String, @Nullable Object> fields(M message) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        fields.forEach((name, field) -> {
+            Object value = field.value().apply(message);
+            if (value != ABSENT) {
+                object.put(name, value);
+            }
+        });
+        return object;
+    }
+
+    public List<Map<String, @Nullable Object>> fields(List<M> messages) {
+        return messages.stream().map(this::fields).toList();
+    }
+
+    public JsonView<M> omit(String... names) {
+        for (String name : names) {
+            fields.remove(name, field(name));
+        }
+        return this;
+    }
+
+    /** Gives a field its released name. It keeps its position. */
+    public JsonView<M> rename(String name, String released) {
+        return replace(name, List.of(Map.entry(released, field(name))));
+    }
+
+    /** Adds a field, or replaces its value. */
+    public JsonView<M> set(String name, Function<M, @Nullable Object> value) {
+        Field<M> before = fields.get(name);
+        fields.put(
+                name, new Field<>(value, before == null ? message -> value.apply(message) == null : before.isEmpty()));
+        return this;
+    }
+
+    /** Splits the field {@code group} into {@code cluster} and the broker name, which gets the name {@code released}. */
+    public JsonView<M> group(String released, Function<M, GroupName> group) {
+        Predicate<M> isEmpty = field("group").isEmpty();
+        return replace(
+                "group",
+                List.of(
+                        Map.entry("cluster", new Field<>(group.andThen(GroupName::getCluster), isEmpty)),
+                        Map.entry(released, new Field<>(group.andThen(GroupName::getBrokerName), isEmpty))));
+    }
+
+    private JsonView<M> replace(String name, List<Map.Entry<String, Field<M>>> replacement) {
+        Map<String, Field<M>> before = new LinkedHashMap<>(fields);
+        fields.clear();
+        before.forEach((key, field) -> (key.equals(name) ? replacement : List.of(Map.entry(key, field)))
+                .forEach(entry -> fields.put(entry.getKey(), entry.getValue())));
+        return this;
+    }
+
+    /** Shows a wall-clock time in milliseconds as ISO 8601, and 0 as null. */
+    public JsonView<M> time(String name, String released) {
+        Function<M, @Nullable Object> wallMs = field(name).value();
+        return set(name, message -> wallMs.apply(message) instanceof Long ms ? time(ms) : null)
+                .rename(name, released);
+    }
+
+    public static @Nullable String time(long wallMs) {
+        return wallMs == 0 ? null : Instant.ofEpochMilli(wallMs).toString();
+    }
+
+    public JsonView<M> nullIfEmpty(String... names) {
+        Stream.of(names).forEach(name -> replaceIf(field(name).isEmpty(), name, null));
+        return this;
+    }
+
+    public JsonView<M> absentIfEmpty(String... names) {
+        Stream.of(names).forEach(name -> replaceIf(field(name).isEmpty(), name, ABSENT));
+        return this;
+    }
+
+    public JsonView<M> nullUnless(Predicate<M> known, String... names) {
+        Stream.of(names).forEach(name -> replaceIf(known.negate(), name, null));
+        return this;
+    }
+
+    public JsonView<M> absentUnless(Predicate<M> known, String... names) {
+        Stream.of(names).forEach(name -> replaceIf(known.negate(), name, ABSENT));
+        return this;
+    }
+
+    private void replaceIf(Predicate<M> condition, String name, @Nullable Object replacement) {
+        Function<M, @Nullable Object> value = field(name).value();
+        set(name, message -> condition.test(message) ? replacement : value.apply(message));
+    }
+
+    private Field<M> field(String name) {
+        return Objects.requireNonNull(fields.get(name), () -> "no field " + name + " among " + fields.keySet());
+    }
+}

@@ -126,7 +126,7 @@ final class Incident {
 
     /** A view from before a switchover arrives after it, as the protocol allows. */
     private void pushStaleView() {
-        GroupView stale = RequestTranslation.view(group());
+        GroupView stale = WireConnection.view(group());
         SimBroker heir = chance.oneOf(slaves());
         leader().orElseThrow().switchOver(heir.group(), heir.brokerId(), 3_000, 1_000);
         at(chance.between(10_000, 14_000), () -> {

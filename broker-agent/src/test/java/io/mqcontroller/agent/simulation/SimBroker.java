@@ -66,7 +66,7 @@ final class SimBroker extends SimProcess implements Broker {
             Retention retention,
             SimMasterAddress.Neighbours neighbours,
             Chance chance) {
-        super(simulation, group.brokerName() + "/" + number, chance);
+        super(simulation, group.brokerName() + "-" + number + ":10911", chance);
         this.group = group;
         this.wantedRule = rule;
         this.retention = retention;

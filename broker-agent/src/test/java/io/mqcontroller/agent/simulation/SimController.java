@@ -69,6 +69,7 @@ final class SimController extends SimProcess
     private final SortedMap<Long, Long> proposals = new TreeMap<>();
     private final SortedMap<Long, SimNetwork.Link> sessions = new TreeMap<>();
     private final SortedMap<Long, Agent> agents = new TreeMap<>();
+    private final SortedMap<Long, WireConnection> wires = new TreeMap<>();
     /** Connections of agents that were sent NOT_LEADER, as {@code AgentConnection} notes them. */
     private final List<SimNetwork.Link> redirected = new ArrayList<>();
 
@@ -158,6 +159,7 @@ final class SimController extends SimProcess
         proposals.clear();
         sessions.clear();
         agents.clear();
+        wires.clear();
         redirected.clear();
         working = false;
         raftStalled = false;
@@ -469,6 +471,7 @@ final class SimController extends SimProcess
     private void closed(long number) {
         SimNetwork.Link link = sessions.remove(number);
         agents.remove(number);
+        wires.remove(number);
         if (redirected.removeIf(link::equals) && !isOlderRelease()) {
             service.connectionGivenUp(new ConnectionId(number));
         } else {
@@ -495,7 +498,10 @@ final class SimController extends SimProcess
             }
             link.send(this, () -> agent.answered(request, value));
         };
-        new RequestTranslation(service, group, new ConnectionId(number), agent, simulation).serve(content, answer);
+        wires.computeIfAbsent(
+                        number,
+                        session -> new WireConnection(service, group, new ConnectionId(session), agent, simulation))
+                .serve(content, answer);
     }
 
     /** The companion of a broker that was master under this epoch says that it has ended. */
@@ -541,7 +547,7 @@ final class SimController extends SimProcess
         SimNetwork.Link link = sessions.get(connection.value());
         Agent agent = agents.get(connection.value());
         if (link != null) {
-            GroupView told = RequestTranslation.view(view);
+            GroupView told = WireConnection.view(view);
             link.send(this, () -> agent.pushed(told));
         }
     }
@@ -558,7 +564,7 @@ final class SimController extends SimProcess
 
     @Override
     public void notifyRole(String address, BrokerGroup group) {
-        GroupView told = RequestTranslation.view(group);
+        GroupView told = WireConnection.view(group);
         SimBroker broker = simulation.broker(address);
         simulation.network().send(this, broker, () -> {
             if (broker.control() instanceof RocketMqControl control) {

@@ -1,5 +1,7 @@
 package io.mqcontroller;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -9,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.mqcontroller.proto.config.Addresses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -64,8 +67,8 @@ class LayersTest {
                 .that()
                 .resideInAnyPackage(PURE)
                 .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", PURE[0], PURE[1])
+                .onlyDependOnClassesThat(resideInAnyPackage("java..", "org.jspecify..", PURE[0], PURE[1])
+                        .or(equivalentTo(Addresses.class)))
                 .check(CLASSES);
     }
 

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.companion;
 
-import io.mqcontroller.agent.runtime.HostPort;
+import io.mqcontroller.proto.config.Addresses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -69,16 +69,13 @@ public record ProxyHeader(InetSocketAddress source, InetSocketAddress peer) {
 
     /** Parses {@code ip:port} without the name service; empty for any other text. */
     public static Optional<InetSocketAddress> parseAddress(String text) {
-        Optional<HostPort> parsed = HostPort.parse(text);
-        String ip =
-                parsed.map(address -> address.host().replaceFirst("%.*", "")).orElse("");
+        String ip = Addresses.isValid(text) ? Addresses.host(text).replaceFirst("%.*", "") : "";
         if (!IP_LITERAL.matcher(ip).matches()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new InetSocketAddress(
-                    InetAddress.getByName(ip), parsed.get().port()));
-        } catch (UnknownHostException | IllegalArgumentException malformed) {
+            return Optional.of(new InetSocketAddress(InetAddress.getByName(ip), Addresses.port(text)));
+        } catch (UnknownHostException malformed) {
             return Optional.empty();
         }
     }

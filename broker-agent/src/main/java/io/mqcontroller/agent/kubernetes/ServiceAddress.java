@@ -2,6 +2,7 @@ package io.mqcontroller.agent.kubernetes;
 
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.mqcontroller.proto.config.Addresses;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -16,11 +17,9 @@ import org.jspecify.annotations.NullMarked;
 record ServiceAddress(String host, int firstPort, int ports) {
     /** Empty for an empty text. */
     static Optional<ServiceAddress> parse(String address, int ports) {
-        int colon = address.lastIndexOf(':');
-        return colon < 0
+        return address.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ServiceAddress(
-                        address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)), ports));
+                : Optional.of(new ServiceAddress(Addresses.machine(address), Addresses.port(address), ports));
     }
 
     /**

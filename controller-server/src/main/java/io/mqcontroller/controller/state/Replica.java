@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.state;
 
+import io.mqcontroller.proto.config.Addresses;
 import java.util.Objects;
 import java.util.OptionalLong;
 
@@ -35,7 +36,7 @@ public record Replica(
 
     /** The host part of its address. */
     public String host() {
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        return Addresses.machine(address);
     }
 
     Replica drained(boolean isDrained, long atWallMs) {

@@ -8,6 +8,7 @@ import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.Flapping;
@@ -86,8 +87,7 @@ public final class GroupReports {
 
     /** The host of its address. */
     public static String machineOf(ReplicaDetails replica) {
-        String address = replica.getAddress();
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        return Addresses.machine(replica.getAddress());
     }
 
     static String missingBeginning(ReplicaDetails replica) {

@@ -5,6 +5,7 @@ import io.mqcontroller.mqctl.group.GroupCheck;
 import io.mqcontroller.mqctl.group.GroupReports;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.node.ClusterStatus;
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.DrainReply;
@@ -93,9 +94,9 @@ final class BrokerTarget implements RollTarget {
         String address = first.details().getAddress();
         return Map.of(
                 "host",
-                GroupReports.machineOf(first.details()).replaceAll("^\\[(.*)]$", "$1"),
+                Addresses.host(address),
                 "port",
-                address.substring(address.lastIndexOf(':') + 1),
+                Integer.toString(Addresses.port(address)),
                 "group",
                 first.group().getGroup().getBrokerName(),
                 "id",

@@ -1,5 +1,6 @@
 package io.mqcontroller.server.operators;
 
+import io.mqcontroller.proto.config.Addresses;
 import java.util.Map;
 
 /** Works out where the HTTP port of a controller is reached. */
@@ -21,6 +22,6 @@ public final class HttpSiteAddress {
         boolean everywhere = listens.isEmpty() || listens.equals("0.0.0.0") || listens.equals("::");
         String reached = everywhere ? host : listens;
         String scheme = "enforcing".equalsIgnoreCase(values.get("httpTlsMode")) ? "https://" : "http://";
-        return scheme + (reached.indexOf(':') >= 0 ? "[" + reached + "]" : reached) + ":" + port;
+        return scheme + Addresses.of(reached, Integer.parseInt(port));
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.operators;
 
 import io.mqcontroller.controller.reports.StateMessages;
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.controller.AgentVersion;
 import io.mqcontroller.proto.controller.FailedCheck;
 import io.mqcontroller.proto.controller.FeatureUse;
@@ -118,9 +119,7 @@ final class OwnReports {
     /** Where the runbooks are. */
     String httpSite() {
         String address = members.addresses().getOrDefault(members.self(), "");
-        return HttpSiteAddress.of(
-                address.substring(0, Math.max(0, address.lastIndexOf(':'))).replaceAll("[\\[\\]]", ""),
-                inspector.configuration());
+        return HttpSiteAddress.of(Addresses.host(address), inspector.configuration());
     }
 
     private static NodeRole roleOf(RoleName role) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.wire.client;
 
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.raft.transport.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,6 @@ public record Endpoint(String host, int port) {
 
     @Override
     public String toString() {
-        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+        return Addresses.of(host, port);
     }
 }

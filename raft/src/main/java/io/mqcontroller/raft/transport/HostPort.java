@@ -1,5 +1,6 @@
 package io.mqcontroller.raft.transport;
 
+import io.mqcontroller.proto.config.Addresses;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Objects;
@@ -10,13 +11,11 @@ public record HostPort(String host, int port) {
     /** What an address must be, for messages to users. */
     public static final String FORM = "host:port, such as 10.0.0.1:9877";
 
-    private static final int MAX_HOST_LENGTH = 255;
     private static final int MAX_PORT = 65_535;
-    private static final int MAX_PORT_DIGITS = 5;
 
     public HostPort {
         Objects.requireNonNull(host, "host");
-        if (host.isBlank() || !isHost(host, host.length())) {
+        if (host.isBlank() || !Addresses.isHost(host, host.length())) {
             throw new IllegalArgumentException("host \"" + host + "\" must be a name or an address");
         }
         if (port < 1 || port > MAX_PORT) {
@@ -35,7 +34,7 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException("must be " + FORM);
         }
         String host = text.substring(0, colon);
-        if (withoutBrackets(host).equals(host) && host.indexOf(':') >= 0) {
+        if (Addresses.withoutBrackets(host).equals(host) && host.indexOf(':') >= 0) {
             throw new IllegalArgumentException("an IPv6 address must stand in brackets, such as [::1]:9877");
         }
         int port;
@@ -44,7 +43,7 @@ public record HostPort(String host, int port) {
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("must be host:port with a port from 1 to " + MAX_PORT, e);
         }
-        return new HostPort(withoutBrackets(host), port);
+        return new HostPort(Addresses.withoutBrackets(host), port);
     }
 
     /**
@@ -53,50 +52,14 @@ public record HostPort(String host, int port) {
      * @return empty if it is none
      */
     public static Optional<HostPort> read(String text) {
-        if (!isHostPort(text)) {
-            return Optional.empty();
-        }
-        int colon = text.lastIndexOf(':');
-        String host = withoutBrackets(text.substring(0, colon));
-        return host.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new HostPort(host, Integer.parseInt(text.substring(colon + 1))));
+        return Addresses.isValid(text) && !Addresses.host(text).isEmpty()
+                ? Optional.of(new HostPort(Addresses.host(text), Addresses.port(text)))
+                : Optional.empty();
     }
 
-    /** Whether the text has the form {@code host:port}. Makes no garbage: each heartbeat brings an address. */
+    /** Whether the text has the form {@code host:port}. */
     public static boolean isHostPort(String text) {
-        int colon = text.lastIndexOf(':');
-        int digits = text.length() - colon - 1;
-        if (colon < 1 || digits > MAX_PORT_DIGITS || !isHost(text, colon)) {
-            return false;
-        }
-        int port = 0;
-        for (int i = colon + 1; i < text.length(); i++) {
-            int digit = text.charAt(i) - '0';
-            if (digit < 0 || digit > 9) {
-                return false;
-            }
-            port = port * 10 + digit;
-        }
-        return port >= 1 && port <= MAX_PORT;
-    }
-
-    /** Whether the first characters can be a host; commas and semicolons separate addresses in lists, brackets enclose one. */
-    private static boolean isHost(String text, int length) {
-        for (int i = 0; i < length; i++) {
-            char c = text.charAt(i);
-            boolean misplaced = c == '[' && i > 0 || c == ']' && i < length - 1;
-            // Some blanks are no ASCII: that of Chinese keyboards is as wide as a letter.
-            boolean blank = c <= ' ' || c > '~' && (Character.isISOControl(c) || Character.isWhitespace(c));
-            if (blank || c == '/' || c == ',' || c == ';' || misplaced) {
-                return false;
-            }
-        }
-        return length <= MAX_HOST_LENGTH;
-    }
-
-    private static String withoutBrackets(String host) {
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        return Addresses.isValid(text);
     }
 
     /** Whether only this machine can reach it, judged by its text: nothing is looked up. */
@@ -120,6 +83,6 @@ public record HostPort(String host, int port) {
 
     @Override
     public String toString() {
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        return Addresses.of(host, port);
     }
 }

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,13 +31,16 @@ class LayersTest {
             .importPackages("io.mqcontroller.agent");
 
     @Test
-    void theCoreImportsOnlyJavaAndItself() {
+    void theCoreImportsOnlyJavaItselfAndTheParsersOfKeys() {
         classes()
                 .that()
                 .resideInAPackage(ROOT + "core..")
                 .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..")
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage("java..", "org.jspecify..", ROOT + "core..")
+                                .or(
+                                        nameMatching(
+                                                "io\\.mqcontroller\\.proto\\.config\\.(Setting.*|ValueType|Addresses|ConfigFile)|\\[L.*Setting.*")))
                 .check(CLASSES);
     }
 

@@ -53,7 +53,7 @@ final class Evictions {
 
     Evictions(SharedState shared) {
         this.shared = shared;
-        limitMs = shared.settings.haStragglerMs();
+        limitMs = shared.settings.get(AgentKeys.STRAGGLER_MS);
         observedMs = shared.nowMs;
     }
 
@@ -162,7 +162,7 @@ final class Evictions {
         int minimum = shared.report.minInSyncReplicas();
         long replicating = shared.report.slaves().stream()
                 .filter(slave -> !slave.learner() && slaves.contains(slave.brokerId()))
-                .filter(slave -> replicates(slave.brokerId(), shared.settings.haConnectionLossGraceMs()))
+                .filter(slave -> replicates(slave.brokerId(), AgentSettings.HA_CONNECTION_LOSS_GRACE_MS))
                 .count();
         long othersAlive = shared.view.replicas().stream()
                 .filter(replica -> replica.alive() && replica.brokerId() != shared.brokerId)

@@ -23,7 +23,7 @@ final class LeaderLatency {
     /** Takes in the answer to a request that was sent at this time. */
     void onRoundTrip(long sentMs) {
         roundTripMs = shared.nowMs - sentMs;
-        if (roundTripMs > shared.settings.requestTimeoutMs() && shared.nowMs >= reportDueMs) {
+        if (roundTripMs > AgentSettings.REQUEST_TIMEOUT_MS && shared.nowMs >= reportDueMs) {
             reportDueMs = shared.nowMs + REPORT_EVERY_MS;
             shared.actions.note(
                     AgentAction.Note.Kind.PROBLEM,
@@ -35,6 +35,6 @@ final class LeaderLatency {
 
     /** For how long the leader may answer nothing while a request waits. */
     long timeoutMs() {
-        return Math.max(shared.settings.requestTimeoutMs(), Math.min(MAX_TIMEOUT_MS, roundTripMs * 3 / 2));
+        return Math.max(AgentSettings.REQUEST_TIMEOUT_MS, Math.min(MAX_TIMEOUT_MS, roundTripMs * 3 / 2));
     }
 }

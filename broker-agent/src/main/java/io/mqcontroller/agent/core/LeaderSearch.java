@@ -394,7 +394,7 @@ final class LeaderSearch {
         dialsInRound++;
         address = target;
         standing = Standing.DIALING;
-        dueMs = shared.nowMs + (shared.settings.requestTimeoutMs() << Math.min(MORE_TIME, timesLate));
+        dueMs = shared.nowMs + (AgentSettings.REQUEST_TIMEOUT_MS << Math.min(MORE_TIME, timesLate));
         shared.actions.add(new AgentAction.Dial(connection, target));
     }
 }

@@ -24,7 +24,7 @@ final class PeriodicRequests implements AgentTask {
     }
 
     void onRegistered() {
-        groupDueMs = shared.nowMs + shared.settings.syncBrokerMetadataPeriodMs();
+        groupDueMs = shared.nowMs + shared.settings.get(AgentKeys.GROUP_POLL_MS);
         clusterDueMs = shared.nowMs;
         // The recorded master that restarted is elected anew without being asked for, once it has sent a heartbeat.
         electDueMs = shared.nowMs + (shared.view.master() == shared.brokerId ? RESTARTED_WAIT_MS : 0);
@@ -47,7 +47,7 @@ final class PeriodicRequests implements AgentTask {
     }
 
     private boolean wantsElection() {
-        return !shared.settings.learner()
+        return !shared.settings.get(AgentKeys.LEARNER)
                 && !roles.hasMaster()
                 && !shared.resigns()
                 && !requests.isWaiting(ControllerRequest.ElectMaster.class);
@@ -60,16 +60,16 @@ final class PeriodicRequests implements AgentTask {
         }
         AgentSettings settings = shared.settings;
         if (shared.nowMs >= groupDueMs) {
-            groupDueMs = shared.nowMs + settings.syncBrokerMetadataPeriodMs();
+            groupDueMs = shared.nowMs + settings.get(AgentKeys.GROUP_POLL_MS);
             requests.ask(new ControllerRequest.GetGroup());
         }
         if (shared.nowMs >= clusterDueMs) {
-            clusterDueMs = shared.nowMs + settings.syncControllerMetadataPeriodMs();
+            clusterDueMs = shared.nowMs + settings.get(AgentKeys.CONTROLLERS_POLL_MS);
             requests.ask(new ControllerRequest.GetCluster());
         }
         if (wantsElection() && shared.nowMs >= electDueMs) {
             boolean first = shared.view.masterEpoch() == SharedState.NO_EPOCH;
-            electDueMs = shared.nowMs + (first ? FIRST_ELECTION_RETRY_MS : settings.syncBrokerMetadataPeriodMs());
+            electDueMs = shared.nowMs + (first ? FIRST_ELECTION_RETRY_MS : settings.get(AgentKeys.GROUP_POLL_MS));
             requests.ask(new ControllerRequest.ElectMaster(shared.brokerId));
         }
     }

@@ -120,7 +120,7 @@ final class SlaveWatch {
         if (hasOtherData()) {
             return SharedState.NEVER;
         }
-        long dueMs = Math.min(caughtUpMs, metadataCaughtUpMs) + settings.haMaxTimeSlaveNotCatchupMs();
-        return isConnected() ? dueMs : Math.min(dueMs, gapSinceMs + settings.haConnectionLossGraceMs());
+        long dueMs = Math.min(caughtUpMs, metadataCaughtUpMs) + settings.get(AgentKeys.MAX_CATCH_UP_MS);
+        return isConnected() ? dueMs : Math.min(dueMs, gapSinceMs + AgentSettings.HA_CONNECTION_LOSS_GRACE_MS);
     }
 }

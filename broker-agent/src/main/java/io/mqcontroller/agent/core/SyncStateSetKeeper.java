@@ -304,7 +304,7 @@ final class SyncStateSetKeeper implements AgentTask {
         boolean soon = answer.reason() == ControllerAnswer.Reason.NOT_LEADER;
         boolean later = refused.certain && !soon && answer.reason() != ControllerAnswer.Reason.OVERLOADED;
         dueMs = soon ? SharedState.NEVER : shared.nowMs + RETRY_MS;
-        joinDueMs = later ? shared.nowMs + shared.settings.checkSyncStateSetPeriodMs() : dueMs;
+        joinDueMs = later ? shared.nowMs + shared.settings.get(AgentKeys.SET_RETRY_MS) : dueMs;
         if (isBelowMinimum() && answer.reason() == ControllerAnswer.Reason.REPLICA_NOT_ALIVE) {
             joinDueMs = shared.nowMs + URGENT_RETRY_MS;
         }

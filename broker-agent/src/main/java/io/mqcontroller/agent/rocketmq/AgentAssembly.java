@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.companion.Companion;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.probes.BrokerCondition;
@@ -184,7 +185,7 @@ final class AgentAssembly {
                         this::otherMaster),
                 writes::mayBegin,
                 ProxyForwarder.of(broker.getNettyClientConfig(), names),
-                config.relaySendsAtStopMs(),
+                config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         toClients = new AgentBroker2Client(broker, forwarding::expectsClients);
         health = StoreHealth.of(store);
@@ -226,7 +227,7 @@ final class AgentAssembly {
     }
 
     private Optional<LogComparer> comparerOf(DefaultMessageStore store) {
-        if (config.logComparisonBytesPerSecond() <= 0) {
+        if (config.get(AgentKeys.LOG_COMPARISON_BYTES_PER_SECOND) <= 0) {
             return Optional.empty();
         }
         return Optional.of(new LogComparer(
@@ -238,7 +239,7 @@ final class AgentAssembly {
                         this::client,
                         damageReports,
                         new BrokerLog()),
-                config.logComparisonBytesPerSecond()));
+                config.get(AgentKeys.LOG_COMPARISON_BYTES_PER_SECOND)));
     }
 
     private ReplicaLog logOf(String address) {
@@ -410,7 +411,7 @@ final class AgentAssembly {
                 .get());
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
         startDatingFiles();
-        if (config.companion()) {
+        if (config.get(AgentKeys.COMPANION)) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
         }
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.runtime.AgentConfig;
@@ -135,9 +136,9 @@ final class BrokerCompanion implements AutoCloseable {
                         broker.getNettyServerConfig().getBindAddress(),
                         broker.getNettyServerConfig().getListenPort(),
                         ownAddress.get(),
-                        config.relaySendsAtStopMs()),
+                        config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS)),
                 config.roleChangeCommand(),
-                config.killFrozenBroker(),
+                config.get(AgentKeys.KILL_FROZEN_BROKER),
                 virtualIp.letGoCommand());
     }
 

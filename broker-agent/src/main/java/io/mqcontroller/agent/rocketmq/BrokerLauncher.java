@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.probes.BrokerCondition;
@@ -61,9 +62,11 @@ final class BrokerLauncher {
         AgentConfig agent = AgentConfig.withoutHost(settings.properties());
         agent.masterService().ifPresent(service -> requirePod());
         AtomicReference<AgentBrokerController> broker = new AtomicReference<>();
-        if (agent.probePort() > 0 && !arguments.check()) {
+        if (agent.get(AgentKeys.PROBE_PORT) > 0 && !arguments.check()) {
             // Before the store is touched, which can take longer than a liveness probe waits.
-            serveProbes(new InetSocketAddress(settings.server().getBindAddress(), agent.probePort()), broker::get);
+            serveProbes(
+                    new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
+                    broker::get);
         }
         StoreFiles store = StoreFiles.of(settings.properties());
         Optional<Path> setAside;

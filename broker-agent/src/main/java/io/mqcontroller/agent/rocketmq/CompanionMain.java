@@ -11,7 +11,7 @@ import io.mqcontroller.agent.core.AddressPlacement;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
-import io.mqcontroller.agent.runtime.HostPort;
+import io.mqcontroller.agent.runtime.HostLookup;
 import io.mqcontroller.agent.runtime.OutsideCommand;
 import io.mqcontroller.agent.runtime.RoleChangeCommand;
 import io.mqcontroller.agent.runtime.RoleChangeCommand.Change;
@@ -119,7 +119,7 @@ public final class CompanionMain {
                 Optional<String> now = report.isAnswered() ? report.successor() : known;
                 if (now.isPresent() && !now.equals(master)) {
                     say("master is " + now.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
-                    ports.forwardTo(HostPort.resolve(now.get()).get(0));
+                    ports.forwardTo(HostLookup.resolve(now.get()).get(0));
                 }
                 master = now;
                 // A client that waits in vain has no time left for another group.

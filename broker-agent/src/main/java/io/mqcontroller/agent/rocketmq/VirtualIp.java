@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.kubernetes.MasterService;
 import io.mqcontroller.agent.rocketmq.compat.AbortiveClose;
@@ -37,9 +38,9 @@ final class VirtualIp implements AutoCloseable {
                     ownIp,
                     this::registerAgain,
                     new BrokerLog());
-        } else if (!config.masterAddress().isEmpty()) {
+        } else if (!config.textOrEmpty(AgentKeys.MASTER_ADDRESS).isEmpty()) {
             address = new MasterAddress(
-                    config.masterAddress(),
+                    config.textOrEmpty(AgentKeys.MASTER_ADDRESS),
                     ownIp,
                     () -> permit.remainingMs() > 0,
                     this::closeConsumersOf,

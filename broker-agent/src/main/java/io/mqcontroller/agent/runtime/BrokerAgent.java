@@ -3,6 +3,7 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentCore;
 import io.mqcontroller.agent.core.AgentEvent;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.Identity;
@@ -113,7 +114,7 @@ public final class BrokerAgent {
         ControllerCodec codec = new ControllerCodec(config, replica);
         peers = new PeerQuestions(codec.group(), replica, this::tell);
         probe = new StoreProbe(replica);
-        controllers = new Controllers(controllerAddr, config.lookUpControllers());
+        controllers = new Controllers(controllerAddr, config.get(AgentKeys.LOOK_UP_CONTROLLERS));
         link = new ControllerLink(codec, replica, access, text -> listener.warn(text, null), this::tell);
         executor = new ActionExecutor(
                 new ActionExecutor.Parts(config, link, replica, permit, clock, peers, disk, listener),

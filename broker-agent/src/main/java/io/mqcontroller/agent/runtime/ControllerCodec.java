@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
@@ -67,7 +68,7 @@ public final class ControllerCodec {
         AgentSettings settings = config.settings();
         clientFailover = clientFailover(config);
         this.replica = replica;
-        this.zone = config.zone();
+        this.zone = config.textOrEmpty(AgentKeys.ZONE);
         leaseMode = settings.leaseMode().name().toLowerCase(Locale.ROOT);
         group = GroupName.newBuilder()
                 .setCluster(settings.cluster())
@@ -192,10 +193,12 @@ public final class ControllerCodec {
 
     private static List<String> clientFailover(AgentConfig config) {
         List<String> means = new ArrayList<>();
-        if (config.killFrozenBroker() && config.companion() && config.relaySendsAtStopMs() > 0) {
+        if (config.get(AgentKeys.KILL_FROZEN_BROKER)
+                && config.get(AgentKeys.COMPANION)
+                && config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS) > 0) {
             means.add("killFrozenBroker");
         }
-        if (!config.masterAddress().isEmpty()) {
+        if (!config.textOrEmpty(AgentKeys.MASTER_ADDRESS).isEmpty()) {
             means.add("masterAddress");
         }
         config.masterService().ifPresent(service -> means.add("masterService"));

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
 import com.google.protobuf.ByteString;
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ProofRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
@@ -100,7 +101,7 @@ public final class ControllerConnection implements AutoCloseable {
 
     /** Connects to the first machine that takes the connection, of those that the name stands for. */
     private void connectToAny() throws IOException {
-        Iterator<InetSocketAddress> machines = HostPort.resolve(address).iterator();
+        Iterator<InetSocketAddress> machines = HostLookup.resolve(address).iterator();
         while (true) {
             try {
                 InetSocketAddress machine = machines.next();
@@ -148,7 +149,7 @@ public final class ControllerConnection implements AutoCloseable {
         if (access.tls().isEmpty()) {
             return socket;
         }
-        String host = address.substring(0, address.lastIndexOf(':'));
+        String host = Addresses.machine(address);
         return access.tls().get().createSocket(socket, host, socket.getPort(), true);
     }
 

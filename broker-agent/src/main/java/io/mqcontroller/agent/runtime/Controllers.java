@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.runtime;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
+import io.mqcontroller.agent.core.AddressList;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads the addresses of the controllers from the broker's present configuration. A name that stands for all
@@ -26,23 +26,15 @@ final class Controllers {
     List<String> now() {
         String text = configured.get();
         List<String> addresses = AddressList.parse(text == null ? "" : text);
-        return lookUp
-                ? addresses.stream()
-                        .flatMap(address -> HostPort.parse(address).stream())
-                        .flatMap(name -> lookedUp(name).stream())
-                        .toList()
-                : addresses;
+        return lookUp ? addresses.stream().flatMap(Controllers::lookedUp).toList() : addresses;
     }
 
-    private static List<String> lookedUp(HostPort name) {
-        List<String> found = new ArrayList<>();
+    private static Stream<String> lookedUp(String name) {
         try {
-            for (InetAddress controller : InetAddress.getAllByName(name.host())) {
-                found.add(controller.getHostAddress() + ":" + name.port());
-            }
-        } catch (UnknownHostException notNow) {
-            found.clear();
+            return HostLookup.resolve(name).stream()
+                    .map(found -> found.getAddress().getHostAddress() + ":" + found.getPort());
+        } catch (IOException notNow) {
+            return Stream.empty();
         }
-        return found;
     }
 }

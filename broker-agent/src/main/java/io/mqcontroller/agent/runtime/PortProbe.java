@@ -37,7 +37,7 @@ final class PortProbe implements AutoCloseable {
 
     private static PortState stateOf(String address) {
         try (Socket socket = new Socket()) {
-            socket.connect(HostPort.resolve(address).get(0), CONNECT_TIMEOUT_MS);
+            socket.connect(HostLookup.resolve(address).get(0), CONNECT_TIMEOUT_MS);
             return PortState.OPEN;
         } catch (SocketTimeoutException | NoRouteToHostException e) {
             return PortState.UNREACHABLE;

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.proto.config.SettingValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -214,33 +215,22 @@ final class AgentHarness {
 
     /** The default settings, but for the replica's part in elections. */
     static AgentSettings settings(int priority, boolean learner, LeaseMode mode) {
-        return settings(
-                priority,
-                learner,
-                mode,
-                AgentSettings.defaults("C", "b", "b1:10911", "b1:10912").leaseMs());
+        return settings(priority, learner, mode, SettingValues.DEFAULTS.get(AgentKeys.LEASE_MS));
     }
 
     static AgentSettings settings(int priority, boolean learner, LeaseMode mode, long leaseMs) {
-        AgentSettings settings = AgentSettings.defaults("C", "b", "b1:10911", "b1:10912");
         return new AgentSettings(
-                settings.cluster(),
-                settings.brokerName(),
-                settings.address(),
-                settings.haAddress(),
-                priority,
-                learner,
-                mode,
-                leaseMs,
-                settings.heartbeatIntervalMs(),
-                settings.heartbeatTimeoutMs(),
-                settings.syncBrokerMetadataPeriodMs(),
-                settings.syncControllerMetadataPeriodMs(),
-                settings.checkSyncStateSetPeriodMs(),
-                settings.haMaxTimeSlaveNotCatchupMs(),
-                settings.haConnectionLossGraceMs(),
-                settings.haStragglerMs(),
-                settings.requestTimeoutMs());
+                "C",
+                "b",
+                "b1:10911",
+                "b1:10912",
+                SettingValues.DEFAULTS
+                        .with(AgentKeys.PRIORITY, priority)
+                        .with(AgentKeys.LEARNER, learner)
+                        .with(AgentKeys.LEASE_MODE, mode)
+                        .with(AgentKeys.LEASE_MS, leaseMs)
+                        .with(AgentKeys.HEARTBEAT_INTERVAL_MS, 500L)
+                        .with(AgentKeys.HEARTBEAT_TIMEOUT_MS, 2_000L));
     }
 
     static SlaveProgress slave(long id, long ackOffset) {

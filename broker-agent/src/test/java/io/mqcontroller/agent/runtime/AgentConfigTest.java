@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.AddressList;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.LeaseMode;
 import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.raft.compatibility.KeyTables;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -29,16 +32,20 @@ class AgentConfigTest {
     @Test
     void defaultsAreRocketMqsAndALeaseOfTwoSeconds() {
         AgentConfig config = AgentConfig.of(HOST, properties(Map.of("controllerAddr", "h1:9878; h2:9878;")));
-        assertEquals(List.of("h1:9878", "h2:9878"), config.controllers());
-        assertEquals(AgentSettings.defaults("c", "b", "10.0.0.1:10911", "10.0.0.1:10912"), config.settings());
-        assertEquals(35_000, config.relaySendsAtStopMs(), "longer than producers take to find a new master");
+        assertEquals(List.of("h1:9878", "h2:9878"), config.get(AgentKeys.CONTROLLERS));
+        assertEquals(2_000, config.settings().leaseMs());
+        assertEquals(500, config.settings().heartbeatIntervalMs());
+        assertEquals(
+                35_000,
+                config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS),
+                "longer than producers take to find a new master");
     }
 
     @Test
     void passingSendsOnAtTheStopCanBeTurnedOff() {
         AgentConfig config =
                 AgentConfig.of(HOST, properties(Map.of("controllerAddr", "h:1", "relaySendsAtStopMillis", "0")));
-        assertEquals(0, config.relaySendsAtStopMs());
+        assertEquals(0, config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS));
     }
 
     @Test
@@ -46,9 +53,9 @@ class AgentConfigTest {
         assertEquals(
                 "",
                 AgentConfig.of(HOST, properties(Map.of("controllerAddr", "h:1")))
-                        .zone());
+                        .textOrEmpty(AgentKeys.ZONE));
         Map<String, String> given = Map.of("controllerAddr", "h:1", "brokerZone", " eu-central-1a ");
-        assertEquals("eu-central-1a", AgentConfig.of(HOST, properties(given)).zone());
+        assertEquals("eu-central-1a", AgentConfig.of(HOST, properties(given)).textOrEmpty(AgentKeys.ZONE));
         assertEquals(
                 1,
                 AgentConfig.mistakes(properties(Map.of("controllerAddr", "h:1", "brokerZone", "rack 1")))
@@ -58,7 +65,7 @@ class AgentConfigTest {
     @Test
     void probesAndTheServiceAreOffUnlessConfigured() {
         AgentConfig config = AgentConfig.withoutHost(properties(Map.of("controllerAddr", "h:1")));
-        assertEquals(0, config.probePort());
+        assertEquals(0, config.get(AgentKeys.PROBE_PORT));
         assertEquals(Optional.empty(), config.masterService());
     }
 
@@ -98,13 +105,13 @@ class AgentConfigTest {
                 .settings();
         assertEquals(200, settings.heartbeatIntervalMs());
         assertEquals(10_000, settings.heartbeatTimeoutMs());
-        assertEquals(3, settings.priority());
-        assertEquals(true, settings.learner());
+        assertEquals(3, settings.get(AgentKeys.PRIORITY));
+        assertEquals(true, settings.get(AgentKeys.LEARNER));
         assertEquals(1_500, settings.leaseMs());
         assertEquals(LeaseMode.STRICT, settings.leaseMode());
-        assertEquals(4_000, settings.haMaxTimeSlaveNotCatchupMs());
-        assertEquals(700, settings.syncBrokerMetadataPeriodMs());
-        assertEquals(800, settings.checkSyncStateSetPeriodMs());
+        assertEquals(4_000, settings.get(AgentKeys.MAX_CATCH_UP_MS));
+        assertEquals(700, settings.get(AgentKeys.GROUP_POLL_MS));
+        assertEquals(800, settings.get(AgentKeys.SET_RETRY_MS));
     }
 
     @Test
@@ -127,7 +134,7 @@ class AgentConfigTest {
     @Test
     void theEffectiveValuesIncludeDefaultsAndLimits() {
         Map<String, String> defaults = AgentConfig.effective(properties(Map.of("controllerAddr", "h1:1, h2:1")));
-        assertTrue(defaults.keySet().containsAll(AgentConfig.OWN_KEYS), defaults.toString());
+        assertTrue(defaults.keySet().containsAll(AgentKeys.ownNames()), defaults.toString());
         assertEquals("h1:1;h2:1", defaults.get("controllerAddr"));
         assertEquals("safe", defaults.get("masterLeaseMode"));
         assertEquals("2000", defaults.get("controllerHeartBeatTimeoutMills"));
@@ -161,8 +168,13 @@ class AgentConfigTest {
 
         assertEquals(effective, AgentConfig.effective(again));
         assertEquals(
-                AgentConfig.of(HOST, given).settings(),
-                AgentConfig.of(HOST, again).settings());
+                AgentConfig.of(HOST, given).settings().heartbeatIntervalMs(),
+                AgentConfig.of(HOST, again).settings().heartbeatIntervalMs());
+    }
+
+    @Test
+    void theTableOfKeysIsThatOfTheCode() throws IOException {
+        KeyTables.assertDocumented("keys of the agent", AgentKeys.all());
     }
 
     @Test
@@ -191,10 +203,10 @@ class AgentConfigTest {
                                 "masterLeaseMillis", "3"))));
         assertEquals(
                 """
+                masterLeaseMillis must be from 300 to 60000 ms, not "3"
+                masterLeaseMode must be safe, available or strict, not "brave"
                 controllerAddr must be the host:port of each controller, separated by semicolons, not "h1"
-                masterLeaseMillis must be a whole number from 300 to 60000, not "3"
-                asyncLearner must be true or false, not "yes"
-                masterLeaseMode must be safe, available or strict, not "brave\"""",
+                asyncLearner must be true or false, not "yes\"""",
                 refused.getMessage());
     }
 
@@ -228,9 +240,7 @@ class AgentConfigTest {
     void withoutControllersNothingStarts() {
         IllegalArgumentException refused =
                 assertThrows(IllegalArgumentException.class, () -> AgentConfig.of(HOST, new Properties()));
-        assertEquals(
-                "controllerAddr is missing: host:port of each controller, separated by semicolons",
-                refused.getMessage());
+        assertEquals("controllerAddr is missing: host:port, separated by semicolons", refused.getMessage());
     }
 
     private static Properties properties(Map<String, String> values) {

@@ -7,6 +7,7 @@ import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.LeaseWithinItsGrant;
 import io.mqcontroller.agent.simulation.invariant.SameEpochSameSet;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -267,7 +268,7 @@ enum Mutant implements Mutation {
     FIRST_TO_RETURN_IS_ELECTED(Scenario.of(StoreLosses.Kind.TAIL_LOST)) {
         @Override
         public ControllerSettings controllerSettings(ControllerSettings sound) {
-            return sound.withLiveness(sound.liveness().withRestartWaitMs(0));
+            return sound.with(Settings.RESTART_ELECTION_WAIT_MS, 0L);
         }
     },
     BEGINNING_OF_THE_LOG_IS_IGNORED(Scenario.of(StoreLosses.Kind.BEGINNING_DELETED)) {
@@ -308,7 +309,7 @@ enum Mutant implements Mutation {
     LEADER_DOES_NOT_WAIT {
         @Override
         public ControllerSettings controllerSettings(ControllerSettings sound) {
-            return sound.withLease(new LeaseSettings(1));
+            return sound.with(Settings.MASTER_LEASE, 1L);
         }
 
         @Override

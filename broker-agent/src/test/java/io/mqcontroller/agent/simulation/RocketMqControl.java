@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.ControllerAnswer;
@@ -44,7 +45,7 @@ final class RocketMqControl implements BrokerControl {
         this.broker = broker;
         this.simulation = broker.simulation;
         this.settings = settings;
-        set = new OwnSyncStateSet(broker, settings.haMaxTimeSlaveNotCatchupMs(), this::alter);
+        set = new OwnSyncStateSet(broker, settings.get(AgentKeys.MAX_CATCH_UP_MS), this::alter);
         leader = simulation.controllerNames().get(0);
     }
 
@@ -252,7 +253,7 @@ final class RocketMqControl implements BrokerControl {
                 report.maxOffset(),
                 report.confirmOffset(),
                 settings.heartbeatTimeoutMs(),
-                settings.priority(),
+                settings.get(AgentKeys.PRIORITY),
                 ControllerRequest.Role.FENCED,
                 0,
                 AckRule.ALL_IN_SYNC,

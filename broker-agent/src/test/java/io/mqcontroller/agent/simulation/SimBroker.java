@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.AckRule;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
@@ -10,6 +11,7 @@ import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.simulation.invariant.Broker;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.GroupKey;
+import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.List;
 import java.util.Optional;
@@ -76,26 +78,20 @@ final class SimBroker extends SimProcess implements Broker {
         companion = new SimCompanion(this, simulation, chance.split());
         Mixture mixture = simulation.plan().mixture();
         withAgent = learner || mixture.isNone() || !chance.permille(mixture.permille());
-        AgentSettings sound = AgentSettings.defaults(group.cluster(), group.brokerName(), name, name);
         Plan plan = simulation.plan();
-        settings = new AgentSettings(
-                sound.cluster(),
-                sound.brokerName(),
-                name,
-                name,
-                number,
-                learner,
-                plan.mode(),
-                sound.leaseMs(),
-                plan.heartbeatIntervalMs(),
-                plan.heartbeatTimeoutMs(),
-                sound.syncBrokerMetadataPeriodMs(),
-                sound.syncControllerMetadataPeriodMs(),
-                sound.checkSyncStateSetPeriodMs(),
-                simulation.mutant().slaveNotCatchupMs(plan.haMaxTimeSlaveNotCatchupMs()),
-                sound.haConnectionLossGraceMs(),
-                simulation.mutant().stragglerMs(sound.haStragglerMs()),
-                sound.requestTimeoutMs());
+        SettingValues values = SettingValues.DEFAULTS
+                .with(AgentKeys.PRIORITY, number)
+                .with(AgentKeys.LEARNER, learner)
+                .with(AgentKeys.LEASE_MODE, plan.mode())
+                .with(AgentKeys.HEARTBEAT_INTERVAL_MS, plan.heartbeatIntervalMs())
+                .with(AgentKeys.HEARTBEAT_TIMEOUT_MS, plan.heartbeatTimeoutMs())
+                .with(
+                        AgentKeys.MAX_CATCH_UP_MS,
+                        simulation.mutant().slaveNotCatchupMs(plan.haMaxTimeSlaveNotCatchupMs()))
+                .with(
+                        AgentKeys.STRAGGLER_MS,
+                        simulation.mutant().stragglerMs(SettingValues.DEFAULTS.get(AgentKeys.STRAGGLER_MS)));
+        settings = new AgentSettings(group.cluster(), group.brokerName(), name, name, values);
     }
 
     /** A broker at another address, with a copy of this one's store and identity. */
@@ -146,7 +142,7 @@ final class SimBroker extends SimProcess implements Broker {
         writes.abandon();
         simulation.count(Counter.CRASHES);
         // Every other broker knows when it has lost nothing, as after a graceful stop or with SYNC_FLUSH.
-        tailKept = settings.priority() % 2 == 0;
+        tailKept = settings.get(AgentKeys.PRIORITY) % 2 == 0;
         if (chance.permille(simulation.plan().lossyPermille()) && !simulation.isHealed()) {
             int size = log.size();
             int kept = (int) chance.between(Math.max(Math.max(log.begin(), log.flushed()), size - 20), size);
@@ -403,7 +399,7 @@ final class SimBroker extends SimProcess implements Broker {
 
     @Override
     public boolean isLearner() {
-        return settings.learner();
+        return settings.get(AgentKeys.LEARNER);
     }
 
     @Override

@@ -10,9 +10,9 @@ import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.api.RoleView;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
-import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
@@ -134,11 +134,10 @@ final class SimController extends SimProcess
                 simulation
                         .mutant()
                         .controllerSettings(ControllerSettings.DEFAULT
-                                .withLease(lease)
-                                .withLiveness(LivenessSettings.DEFAULT
-                                        .withRestartWaitMs(StoreLosses.WAIT_MS)
-                                        // A backoff would avoid the early elections that race with leases.
-                                        .withMaxFlappingBackoffMs(0))),
+                                .with(Settings.MASTER_LEASE, lease.leaseMs())
+                                .with(Settings.RESTART_ELECTION_WAIT_MS, StoreLosses.WAIT_MS)
+                                // A backoff would avoid the early elections that race with leases.
+                                .with(Settings.MAX_FLAPPING_BACKOFF_MS, 0L)),
                 this,
                 simulation.mutant().electsFromOutside() || simulation.plan().unclean()
                         ? new UncleanPolicy()

@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.config;
 
 import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,17 +1,15 @@
 package io.mqcontroller.controller.config;
 
-import io.mqcontroller.controller.config.ControllerConfig.LogFormat;
 import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -365,46 +363,7 @@ public final class ConfigLoader {
     }
 
     private static ControllerConfig toConfig(EffectiveValues values) {
-        SortedMap<NodeId, HostPort> members = values.get(Settings.PEERS);
-        NodeId self = new NodeId(values.get(Settings.SELF));
-        HostPort own = members.get(self);
-        String host = values.get(Settings.BIND);
-        return new ControllerConfig(
-                values.get(Settings.GROUP),
-                values.find(Settings.TOKEN),
-                self,
-                values.get(Settings.INITIAL_STATE).equals("existing"),
-                members,
-                values.get(Settings.ADVERTISED),
-                values.find(Settings.ZONES).orElse(Collections.emptySortedMap()),
-                values.get(Settings.STORE),
-                new ControllerConfig.Network(
-                        host,
-                        own.port(),
-                        Math.toIntExact(values.get(Settings.IDLE_SECONDS)),
-                        Math.toIntExact(values.get(Settings.MAX_CONNECTIONS))),
-                new ControllerConfig.Http(
-                        values.get(Settings.HTTP_HOST),
-                        Math.toIntExact(values.get(Settings.HTTP_PORT)),
-                        values.get(Settings.CONSOLE),
-                        values.find(Settings.CONSOLE_PASSWORD),
-                        values.get(Settings.HTTP_TLS),
-                        values.get(Settings.HTTP_FREE),
-                        values.get(Settings.METRICS_PER_BROKER),
-                        values.get(Settings.METRICS_APACHE_NAMES)),
-                new ControllerConfig.Raft(
-                        values.get(Settings.ELECTION_TIMEOUT),
-                        values.get(Settings.HEARTBEAT_INTERVAL),
-                        values.get(Settings.SNAPSHOT_ENTRIES),
-                        values.get(Settings.DISK_RESERVE) << 20),
-                values.get(Settings.LOSS_GRACE),
-                values.get(Settings.MASTER_LEASE),
-                values.get(Settings.PREFERRED_MASTER_HOLD),
-                values.get(Settings.FIRST_ELECTION_WAIT) * 1_000,
-                values.get(Settings.RESTART_ELECTION_WAIT) * 1_000,
-                values.get(Settings.FLAPPING_BACKOFF) * 1_000,
-                AccessSettings.of(values),
-                LogFormat.valueOf(values.get(Settings.LOG_FORMAT).toUpperCase(Locale.ROOT)));
+        return new ControllerConfig(values.parsed(), AccessSettings.of(values));
     }
 
     /** Whether all these keys are set, and valid alone. */

@@ -1,5 +1,8 @@
 package io.mqcontroller.controller.config;
 
+import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.proto.config.Setting;
+import io.mqcontroller.proto.config.SettingValues;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,6 +33,14 @@ final class EffectiveValues {
         return find(setting).orElseThrow(() -> new IllegalStateException(setting.name() + " has no value"));
     }
 
+    SettingValues parsed() {
+        SettingValues parsed = SettingValues.DEFAULTS;
+        for (Setting<?> setting : Settings.ALL) {
+            parsed = values.containsKey(setting.name()) ? parsed.withText(setting, text(setting.name())) : parsed;
+        }
+        return parsed;
+    }
+
     /** The text of a key with its origin; of one that is not set an empty text. */
     Value value(Setting<?> setting) {
         return values.getOrDefault(setting.name(), new Value("", DEFAULT));
@@ -52,7 +63,7 @@ final class EffectiveValues {
         return new EffectiveValues(changed);
     }
 
-    /** All values by key, those of secret keys as {@link Setting#NOT_SHOWN}. */
+    /** All values by key, those of secret keys as {@link Secrets#NOT_SHOWN}. */
     SortedMap<String, String> shown() {
         SortedMap<String, String> shown = new TreeMap<>();
         values.forEach((name, value) -> shown.put(
@@ -68,7 +79,7 @@ final class EffectiveValues {
     }
 
     private static String line(String name, String shown) {
-        return (shown.equals(Setting.NOT_SHOWN) ? "# " : "") + name + "=" + shown;
+        return (shown.equals(Secrets.NOT_SHOWN) ? "# " : "") + name + "=" + shown;
     }
 
     /** The same, with each value's origin as a comment behind its line. */

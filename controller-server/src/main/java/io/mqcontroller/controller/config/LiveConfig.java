@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.ConfigurationAccess;
 import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.proto.config.Secrets;
+import io.mqcontroller.proto.config.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,15 +70,18 @@ public final class LiveConfig implements ConfigurationAccess {
 
     /** The keys by which a leader decides: all controllers should have the same values. */
     public static List<String> decisiveKeys() {
-        return Settings.ALIKE_ON_ALL.stream().map(Setting::name).toList();
+        return Settings.ALL.stream()
+                .filter(setting -> setting.scope() == Setting.Scope.SAME_ON_ALL)
+                .map(Setting::name)
+                .toList();
     }
 
     /** Fingerprint of the values by which a leader decides; it differs between controllers that would decide differently. */
     public long decisiveValuesChecksum() {
         EffectiveValues now = values;
         CRC32 checksum = new CRC32();
-        for (Setting<?> setting : Settings.ALIKE_ON_ALL) {
-            checksum.update((setting.name() + "=" + now.text(setting.name()) + "\n").getBytes(StandardCharsets.UTF_8));
+        for (String key : decisiveKeys()) {
+            checksum.update((key + "=" + now.text(key) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         return checksum.getValue();
     }

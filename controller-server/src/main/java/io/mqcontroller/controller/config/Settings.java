@@ -1,10 +1,14 @@
 package io.mqcontroller.controller.config;
 
-import static io.mqcontroller.controller.config.Setting.changeable;
-import static io.mqcontroller.controller.config.Setting.fixed;
-import static io.mqcontroller.controller.config.Setting.required;
+import static io.mqcontroller.proto.config.Setting.Scope.LOCAL;
+import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
+import static io.mqcontroller.proto.config.Setting.Trait.CHANGEABLE;
+import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
 
 import io.mqcontroller.proto.config.EditDistance;
+import io.mqcontroller.proto.config.Setting;
+import io.mqcontroller.proto.config.SettingTable;
+import io.mqcontroller.proto.config.ValueType;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import java.nio.file.Path;
@@ -19,242 +23,238 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** All configuration keys. Names and defaults are RocketMQ's where RocketMQ has the key. */
-final class Settings {
-    static final Setting<String> GROUP = required(
+public final class Settings {
+
+    private static final SettingTable KEYS = new SettingTable();
+    public static final Setting<String> GROUP = KEYS.add(
             "controllerDLegerGroup",
             ValueType.text("1 to 128 letters, digits, dots, dashes and underscores", "[A-Za-z0-9._-]{1,128}"),
-            "Name of the controller cluster, the same on all controllers. Members and stores of another"
-                    + " cluster are rejected.");
-    static final Setting<String> TOKEN = fixed(
+            "",
+            SAME_ON_ALL,
+            "Name of the controller cluster. Members and stores of another" + " cluster are rejected.",
+            REQUIRED);
+    public static final Setting<String> TOKEN = KEYS.add(
             "controllerClusterToken",
             ValueType.text("1 to 64 letters, digits, dots, dashes and underscores", "[A-Za-z0-9._-]{1,64}"),
             "",
-            "Tells a restored cluster from its predecessor of the same name. Set a new one for each restore,"
-                    + " the same on all controllers. Members and stores with another token are rejected.");
-    static final Setting<SortedMap<NodeId, HostPort>> PEERS = required(
+            SAME_ON_ALL,
+            "Tells a restored cluster from its predecessor of the same name. Set a new one for each restore."
+                    + " Members and stores with another token are rejected.");
+    public static final Setting<SortedMap<NodeId, HostPort>> PEERS = KEYS.add(
             "controllerDLegerPeers",
-            ValueType.peers(),
+            ControllerTypes.peers(),
+            "",
+            LOCAL,
             "Initial members of the cluster, the same on all controllers. Controllers, brokers and mqadmin"
-                    + " all use this port.");
-    static final Setting<String> INITIAL_STATE = fixed(
+                    + " all use this port.",
+            REQUIRED);
+    public static final Setting<String> INITIAL_STATE = KEYS.add(
             "controllerInitialClusterState",
             ValueType.text("new or existing", "new|existing"),
             "new",
+            LOCAL,
             "How a controller with an empty store starts. new: as an initial member. existing: it waits to be"
                     + " added to a running cluster.");
-    static final Setting<String> SELF = required(
+    public static final Setting<String> SELF = KEYS.add(
             "controllerDLegerSelfId",
             ValueType.text("the id of one of controllerDLegerPeers", "[^-;\\s]{1,64}"),
-            "This controller's id in controllerDLegerPeers.");
-    static final Setting<Path> STORE = fixed(
+            "",
+            LOCAL,
+            "This controller's id in controllerDLegerPeers.",
+            REQUIRED);
+    public static final Setting<Path> STORE = KEYS.add(
             "controllerStorePath",
             ValueType.path("a directory"),
             "${user.home}/DLedgerController",
+            LOCAL,
             "Directory for the Raft log, snapshots and runtime changes. Never delete it while the"
                     + " cluster is in use.");
-    static final Setting<Boolean> UNCLEAN = changeable(
+    public static final Setting<Boolean> UNCLEAN = KEYS.add(
             "enableElectUncleanMaster",
             ValueType.flag(),
             "false",
+            SAME_ON_ALL,
             "Whether a replica outside the SyncStateSet may become master when no member is left. Acknowledged"
-                    + " messages may be lost.");
-    static final Setting<Boolean> NOTIFY = changeable(
+                    + " messages may be lost.",
+            CHANGEABLE);
+    public static final Setting<Boolean> NOTIFY = KEYS.add(
             "notifyBrokerRoleChanged",
             ValueType.flag(),
             "true",
+            SAME_ON_ALL,
             "Whether to notify brokers of a role change immediately. Otherwise they learn of it when they"
-                    + " poll, every 5 s.");
-    static final Setting<SortedMap<NodeId, HostPort>> ADVERTISED = fixed(
+                    + " poll, every 5 s.",
+            CHANGEABLE);
+    public static final Setting<SortedMap<NodeId, HostPort>> ADVERTISED = KEYS.add(
             "controllerAdvertisedPeers",
-            ValueType.peers(),
+            ControllerTypes.peers(),
             "",
+            LOCAL,
             "Addresses at which brokers and mqadmin reach the controllers, the same on all controllers. Default:"
                     + " controllerDLegerPeers.");
-    static final Setting<SortedMap<String, String>> ZONES = fixed(
+    public static final Setting<SortedMap<String, String>> ZONES = KEYS.add(
             "controllerZones",
-            ValueType.zones(),
+            ControllerTypes.zones(),
             "",
-            "The zone of each controller, the same on all controllers."
-                    + " It is used only to report whether groups survive a lost zone.");
-    static final Setting<String> BIND = fixed(
+            SAME_ON_ALL,
+            "The zone of each controller." + " It is used only to report whether groups survive a lost zone.");
+    public static final Setting<String> BIND = KEYS.add(
             "bindAddress",
             ValueType.text("an address of this machine", "\\S{1,255}"),
             "0.0.0.0",
+            LOCAL,
             "Address to listen on.");
-    static final Setting<Long> IDLE_SECONDS = fixed(
+    public static final Setting<Long> IDLE_TIMEOUT_MS = KEYS.add(
             "serverChannelMaxIdleTimeSeconds",
-            ValueType.number(5, 86_400, "s"),
+            ValueType.secondsAsMs(5, 86_400),
             "120",
+            LOCAL,
             "Time after which an idle connection is closed.");
-    static final Setting<Long> MAX_CONNECTIONS = fixed(
+    public static final Setting<Integer> MAX_CONNECTIONS = KEYS.add(
             "maxConnections",
-            ValueType.number(16, 1_000_000, "connections"),
+            ValueType.number(16, 1_000_000, "connections").map(Math::toIntExact),
             "20000",
+            LOCAL,
             "Maximum number of concurrent broker and tool connections. Connections between"
                     + " controllers do not count.");
-    static final Setting<String> HTTP_HOST = fixed(
+    public static final Setting<String> HTTP_HOST = KEYS.add(
             "httpListenHost",
             ValueType.text("an address of this machine", "\\S{1,255}"),
             "",
+            LOCAL,
             "Address to listen on for HTTP. Default: bindAddress.");
-    static final Setting<Long> HTTP_PORT = fixed(
+    public static final Setting<Integer> HTTP_PORT = KEYS.add(
             "httpListenPort",
-            ValueType.number(0, 65_535, ""),
+            ValueType.number(0, 65_535, "").map(Math::toIntExact),
             "9880",
+            LOCAL,
             "Port for /metrics, /livez, /readyz, /healthz and the console. 0 disables HTTP.");
-    static final Setting<Boolean> CONSOLE =
-            fixed("enableConsole", ValueType.flag(), "true", "Whether to serve the console at / on the HTTP port.");
-    static final Setting<Path> CONSOLE_PASSWORD = fixed(
+    public static final Setting<Boolean> CONSOLE = KEYS.add(
+            "enableConsole", ValueType.flag(), "true", LOCAL, "Whether to serve the console at / on the HTTP port.");
+    public static final Setting<Path> CONSOLE_PASSWORD = KEYS.add(
             "consolePasswordFile",
             ValueType.path("a file"),
             "",
+            LOCAL,
             "File with the output of bin/mqcontroller --hash-password. The password permits switchovers, drains"
                     + " and elections in the console.");
-    static final Setting<TlsSettings.Mode> HTTP_TLS = fixed(
+    public static final Setting<TlsSettings.Mode> HTTP_TLS = KEYS.add(
             "httpTlsMode",
             ValueType.oneOf(TlsSettings.Mode.class),
             "permissive",
+            LOCAL,
             "permissive: the HTTP port also accepts TLS. enforcing: it redirects to https, except for /livez,"
                     + " /readyz and /healthz.");
-    static final Setting<List<String>> HTTP_FREE = fixed(
+    public static final Setting<List<String>> HTTP_FREE = KEYS.add(
             "httpPathsWithoutLogin",
             ValueType.words(),
             "/livez;/readyz;/healthz;/metrics",
+            LOCAL,
             "HTTP paths that need no authentication when authenticationEnabled is set.");
-    static final Setting<Boolean> METRICS_PER_BROKER = fixed(
+    public static final Setting<Boolean> METRICS_PER_BROKER = KEYS.add(
             "metricsPerBroker",
             ValueType.flag(),
             "false",
+            LOCAL,
             "Whether /metrics reports the lag of each slave (up to three series each) in addition to"
                     + " totals and maximums.");
-    static final Setting<Boolean> METRICS_APACHE_NAMES = fixed(
+    public static final Setting<Boolean> METRICS_APACHE_NAMES = KEYS.add(
             "metricsApacheNames",
             ValueType.flag(),
             "false",
+            LOCAL,
             "Whether /metrics also exports the metrics of RocketMQ's controller under their names, with series"
                     + " for each group and slave.");
-    static final Setting<Long> ELECTION_TIMEOUT = fixed(
+    public static final Setting<Long> ELECTION_TIMEOUT = KEYS.add(
             "raftElectionTimeoutMs",
             ValueType.number(50, 60_000, "ms"),
             "1000",
+            SAME_ON_ALL,
             "Time without a message from the leader after which a follower starts an election, plus a random"
                     + " delay of up to the same length.");
-    static final Setting<Long> HEARTBEAT_INTERVAL = fixed(
+    public static final Setting<Long> HEARTBEAT_INTERVAL = KEYS.add(
             "raftHeartbeatIntervalMs",
             ValueType.number(5, 20_000, "ms"),
             "",
+            SAME_ON_ALL,
             "Interval between the heartbeats of an idle leader, at most a third of raftElectionTimeoutMs."
                     + " Default: a tenth of it.");
-    static final Setting<Long> SNAPSHOT_ENTRIES = fixed(
+    public static final Setting<Long> SNAPSHOT_ENTRIES = KEYS.add(
             "raftSnapshotThresholdEntries",
             ValueType.number(100, 10_000_000, "entries"),
             "50000",
+            LOCAL,
             "Number of applied entries after which a snapshot is taken and the Raft log is compacted.");
-    static final Setting<Long> DISK_RESERVE = fixed(
+    public static final Setting<Long> DISK_RESERVE_BYTES = KEYS.add(
             "diskReserveMegabytes",
-            ValueType.number(0, 65_536, "MB"),
+            ValueType.number(0, 65_536, "MB").map(megabytes -> megabytes << 20),
             "64",
+            LOCAL,
             "Size of the file in controllerStorePath that reserves space for when the disk is full.");
-    static final Setting<Long> LOSS_GRACE = fixed(
+    public static final Setting<Long> LOSS_GRACE = KEYS.add(
             "brokerConnectionLossGraceMs",
             ValueType.number(0, 60_000, "ms"),
             "50",
+            SAME_ON_ALL,
             "Time after its last connection closes until a broker is considered dead, unless it reconnects.");
-    static final Setting<Long> MASTER_LEASE = fixed(
+    public static final Setting<Long> MASTER_LEASE = KEYS.add(
             "masterLeaseMillis",
             ValueType.number(500, 60_000, "ms"),
             "2000",
+            SAME_ON_ALL,
             "How long a master with the agent may accept writes without a lease renewal. No other master is"
                     + " elected before the lease expires.");
-    static final Setting<Long> PREFERRED_MASTER_HOLD = fixed(
+    public static final Setting<Long> PREFERRED_MASTER_HOLD = KEYS.add(
             "preferredMasterHoldMillis",
             ValueType.number(0, 86_400_000, "ms"),
             "0",
+            SAME_ON_ALL,
             "How long a replica with a lower brokerElectionPriority must stay eligible before the master"
                     + " switches over to it. 0 disables this.");
-    static final Setting<Long> FIRST_ELECTION_WAIT = fixed(
+    public static final Setting<Long> FIRST_ELECTION_WAIT_MS = KEYS.add(
             "firstElectionWaitSeconds",
-            ValueType.number(0, 86_400, "s"),
+            ValueType.secondsAsMs(0, 86_400),
             "30",
+            SAME_ON_ALL,
             "How long a group's first election waits while only one replica has messages from before"
                     + " controller mode.");
-    static final Setting<Long> RESTART_ELECTION_WAIT = fixed(
+    public static final Setting<Long> RESTART_ELECTION_WAIT_MS = KEYS.add(
             "restartElectionWaitSeconds",
-            ValueType.number(0, 86_400, "s"),
+            ValueType.secondsAsMs(0, 86_400),
             "20",
+            SAME_ON_ALL,
             "How long an election waits for the rest of the SyncStateSet when all restarted members may have"
                     + " lost unflushed messages.");
-    static final Setting<Long> FLAPPING_BACKOFF = fixed(
+    public static final Setting<Long> MAX_FLAPPING_BACKOFF_MS = KEYS.add(
             "flappingBackoffMaxSeconds",
-            ValueType.number(0, 300, "s"),
+            ValueType.secondsAsMs(0, 300),
             "16",
+            SAME_ON_ALL,
             "The longest extra wait for a late master after repeated elections in its group; 0: none.");
-    static final Setting<List<String>> ONE_REPLICA = changeable(
+    public static final Setting<List<String>> ONE_REPLICA = KEYS.add(
             "groupsWithOneReplica",
             ValueType.words(),
             "",
+            LOCAL,
             "Groups (name or cluster/name) that are meant to have one replica, and raise no alert for it. mqctl"
-                    + " group expect changes this key.");
-    static final Setting<List<String>> BLACK_LIST =
-            fixed("configBlackList", ValueType.names(), "", "Keys that must not be changed at run time.");
-    static final Setting<String> LOG_FORMAT = fixed(
-            "logFormat", ValueType.text("text or json", "text|json"), "text", "Format of the log lines on stdout.");
-
-    private static final List<Setting<?>> OF_THE_CONTROLLER = List.of(
-            GROUP,
-            TOKEN,
-            PEERS,
-            SELF,
-            INITIAL_STATE,
-            STORE,
-            UNCLEAN,
-            NOTIFY,
-            ADVERTISED,
-            ZONES,
-            BIND,
-            IDLE_SECONDS,
-            MAX_CONNECTIONS,
-            HTTP_HOST,
-            HTTP_PORT,
-            CONSOLE,
-            CONSOLE_PASSWORD,
-            HTTP_TLS,
-            HTTP_FREE,
-            METRICS_PER_BROKER,
-            METRICS_APACHE_NAMES,
-            ELECTION_TIMEOUT,
-            HEARTBEAT_INTERVAL,
-            SNAPSHOT_ENTRIES,
-            DISK_RESERVE,
-            LOSS_GRACE,
-            MASTER_LEASE,
-            PREFERRED_MASTER_HOLD,
-            FIRST_ELECTION_WAIT,
-            RESTART_ELECTION_WAIT,
-            FLAPPING_BACKOFF,
-            ONE_REPLICA,
-            BLACK_LIST,
-            LOG_FORMAT);
+                    + " group expect changes this key.",
+            CHANGEABLE);
+    public static final Setting<List<String>> BLACK_LIST =
+            KEYS.add("configBlackList", ValueType.names(), "", LOCAL, "Keys that must not be changed at run time.");
+    public static final Setting<String> LOG_FORMAT = KEYS.add(
+            "logFormat",
+            ValueType.text("text or json", "text|json"),
+            "text",
+            LOCAL,
+            "Format of the log lines on stdout.");
 
     static final List<Setting<?>> ALL = Stream.of(
-                    OF_THE_CONTROLLER,
+                    KEYS.all(),
                     List.<Setting<?>>of(SecuritySettings.TLS_FILE),
                     SecuritySettings.TLS,
                     SecuritySettings.ACCESS)
             .flatMap(List::stream)
             .toList();
-
-    /** Keys by which the leader decides: all controllers should have the same values. */
-    static final List<Setting<?>> ALIKE_ON_ALL = List.of(
-            UNCLEAN,
-            NOTIFY,
-            ELECTION_TIMEOUT,
-            HEARTBEAT_INTERVAL,
-            LOSS_GRACE,
-            MASTER_LEASE,
-            PREFERRED_MASTER_HOLD,
-            FIRST_ELECTION_WAIT,
-            RESTART_ELECTION_WAIT);
 
     private static final Map<String, Setting<?>> BY_NAME = byName();
 

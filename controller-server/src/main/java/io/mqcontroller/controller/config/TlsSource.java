@@ -2,6 +2,7 @@ package io.mqcontroller.controller.config;
 
 import io.mqcontroller.controller.config.EffectiveValues.Value;
 import io.mqcontroller.proto.config.ConfigFile;
+import io.mqcontroller.proto.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,23 +1,19 @@
 package io.mqcontroller.controller.decide;
 
 import io.mqcontroller.controller.state.Survival.Obstacle;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** Holds the zone of each controller, by its id, and decides whether their majority survives the loss of any zone. */
+/** Decides whether the majority of the controllers survives the loss of any zone. */
 @NullMarked
-public record ControllerZones(SortedMap<String, String> byId) {
-    public static final ControllerZones UNKNOWN = new ControllerZones(new TreeMap<>());
+public final class ControllerZones {
 
-    public ControllerZones {
-        byId = Collections.unmodifiableSortedMap(new TreeMap<>(byId));
-    }
+    private ControllerZones() {}
 
-    public Optional<Obstacle> obstacle(List<String> voters) {
+    /** @param byId the zone of each controller, where it is known */
+    public static Optional<Obstacle> obstacle(Map<String, String> byId, List<String> voters) {
         List<String> zones =
                 voters.stream().filter(byId::containsKey).map(byId::get).toList();
         // A controller is in some zone, even if that is not known.

@@ -1,11 +1,13 @@
 package io.mqcontroller.controller.liveness;
 
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +26,20 @@ import java.util.function.Predicate;
  * Not thread safe.
  */
 public final class ReplicaLiveness {
+
+    /** Registered or not, so that unknown brokers cannot fill the memory. */
+    private static final int MAX_REPLICAS = 200_000;
+
+    private static final long DEFAULT_TIMEOUT_MS = 10_000;
+    private static final long MIN_TIMEOUT_MS = 1_000;
+    private static final long MAX_TIMEOUT_MS = 300_000;
+
+    /**
+     * A replica that has registered or asked for an election counts as alive this long before its first heartbeat. A master that
+     * restarts has this long to come back, and one with an agent to find a new leader.
+     */
+    private static final long INTRODUCTION_GRACE_MS = 3_000;
+
     /** Time in which the other members learn of a new leader, and relay their heartbeats to it. */
     private static final long RELAY_GRACE_MS = 1_000;
     /** For how long at most a new leader waits for brokers that stand at its port. */
@@ -32,7 +48,8 @@ public final class ReplicaLiveness {
     private static final long LOOK_AGAIN_MS = 1_000;
 
     private final NodeId self;
-    private final LivenessSettings settings;
+    private final SettingValues settings;
+    private final int maxReplicas;
     private final Map<GroupKey, SortedMap<BrokerId, ReplicaLife>> groups = new HashMap<>();
     /** The group that was looked at last, or null: a request asks for the same one several times. */
     private GroupKey lastGroup;
@@ -43,16 +60,21 @@ public final class ReplicaLiveness {
     private int size;
     private boolean brokersWait;
 
-    public ReplicaLiveness(NodeId self, LivenessSettings settings) {
+    public ReplicaLiveness(NodeId self, SettingValues settings) {
+        this(self, settings, MAX_REPLICAS);
+    }
+
+    ReplicaLiveness(NodeId self, SettingValues settings, int maxReplicas) {
         this.self = Objects.requireNonNull(self, "self");
         this.settings = Objects.requireNonNull(settings, "settings");
+        this.maxReplicas = maxReplicas;
     }
 
     /** Takes in a heartbeat that {@code node} heard. */
     public HeartbeatResult hear(HeartbeatReport report, NodeId node, long nowMs) {
         ReplicaLife life = find(report.group(), report.id());
         if (life == null) {
-            if (size >= settings.maxReplicas()) {
+            if (size >= maxReplicas) {
                 return HeartbeatResult.TABLE_FULL;
             }
             life = create(report.group(), report.id());
@@ -71,7 +93,7 @@ public final class ReplicaLiveness {
         long deadlineMs = report.heardAtMs() + life.timeoutMs;
         if (report.heardAtMs() < life.presumedMs) {
             // The heartbeat is older than this leadership, and another member may be about to relay a newer one.
-            long graceEndMs = Math.min(life.deadlineMs, life.presumedMs + settings.introductionGraceMs());
+            long graceEndMs = Math.min(life.deadlineMs, life.presumedMs + INTRODUCTION_GRACE_MS);
             deadlineMs = Math.max(deadlineMs, graceEndMs);
         }
         live(life, newest ? deadlineMs : Math.max(deadlineMs, life.deadlineMs));
@@ -91,7 +113,7 @@ public final class ReplicaLiveness {
         }
         life.address = address;
         travel(life, self, connection, nowMs);
-        live(life, Math.max(life.alive ? life.deadlineMs : Long.MIN_VALUE, nowMs + settings.introductionGraceMs()));
+        live(life, Math.max(life.alive ? life.deadlineMs : Long.MIN_VALUE, nowMs + INTRODUCTION_GRACE_MS));
     }
 
     /**
@@ -105,7 +127,7 @@ public final class ReplicaLiveness {
         travel(life, self, connection, nowMs);
         life.alive = false;
         life.restartedAtMs = nowMs;
-        life.deadlineMs = nowMs + settings.introductionGraceMs();
+        life.deadlineMs = nowMs + INTRODUCTION_GRACE_MS;
         deadlines.ensureQueued(life);
     }
 
@@ -187,7 +209,7 @@ public final class ReplicaLiveness {
             life.paths.removeIf(path -> path.node.equals(node) && path.connection == connection);
             if (life.alive || life.isRestarting()) {
                 long connectedUntilMs = Math.max(nowMs, life.connectedUntilMs());
-                life.deadlineMs = Math.min(life.deadlineMs, connectedUntilMs + settings.connectionLossGraceMs());
+                life.deadlineMs = Math.min(life.deadlineMs, connectedUntilMs + settings.get(Settings.LOSS_GRACE));
                 deadlines.ensureQueued(life);
             }
         }
@@ -241,7 +263,7 @@ public final class ReplicaLiveness {
     public LivenessDetails lifeOf(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());
         return life == null
-                ? new LivenessDetails("", -1, settings.defaultTimeoutMs(), List.of())
+                ? new LivenessDetails("", -1, DEFAULT_TIMEOUT_MS, List.of())
                 : new LivenessDetails(
                         life.haAddress,
                         life.confirmOffset,
@@ -381,7 +403,7 @@ public final class ReplicaLiveness {
         if (life != null && life.presumed && life.paths.isEmpty()) {
             life.presumed = false;
             if (life.alive) {
-                life.deadlineMs = Math.min(life.deadlineMs, nowMs + settings.connectionLossGraceMs());
+                life.deadlineMs = Math.min(life.deadlineMs, nowMs + settings.get(Settings.LOSS_GRACE));
                 deadlines.ensureQueued(life);
             }
         }
@@ -389,7 +411,7 @@ public final class ReplicaLiveness {
 
     private long unheardGraceMs(ReplicaLife life, boolean agent, long nowMs) {
         if (agent) {
-            return settings.introductionGraceMs();
+            return INTRODUCTION_GRACE_MS;
         }
         return isLostHere(life, nowMs) ? RELAY_GRACE_MS : life.timeoutMs;
     }
@@ -483,7 +505,7 @@ public final class ReplicaLiveness {
     }
 
     private ReplicaLife create(GroupKey group, BrokerId id) {
-        ReplicaLife life = new ReplicaLife(new ReplicaKey(group, id), settings.defaultTimeoutMs());
+        ReplicaLife life = new ReplicaLife(new ReplicaKey(group, id), DEFAULT_TIMEOUT_MS);
         groups.computeIfAbsent(group, g -> new TreeMap<>()).put(id, life);
         size++;
         return life;
@@ -511,13 +533,13 @@ public final class ReplicaLiveness {
         life.maxOffset = report.maxOffset();
         life.confirmOffset = report.confirmOffset();
         life.priority = report.priority();
-        life.timeoutMs = Math.max(settings.minTimeoutMs(), Math.min(settings.maxTimeoutMs(), report.timeoutMs()));
+        life.timeoutMs = Math.max(MIN_TIMEOUT_MS, Math.min(MAX_TIMEOUT_MS, report.timeoutMs()));
         life.fitness = report.fitness();
         life.haAddress = life.haAddress.equals(report.haAddress()) ? life.haAddress : report.haAddress();
         life.host = report.host().isEmpty() || report.host().equals(life.host) ? life.host : report.host();
         life.candidacy = life.candidacy.equals(report.candidacy()) ? life.candidacy : report.candidacy();
         if (!life.reported) {
-            life.waitUntilMs = report.heardAtMs() + settings.restartWaitMs();
+            life.waitUntilMs = report.heardAtMs() + settings.get(Settings.RESTART_ELECTION_WAIT_MS);
         }
         life.reported = true;
     }

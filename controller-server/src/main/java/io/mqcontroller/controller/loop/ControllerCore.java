@@ -6,6 +6,8 @@ import io.mqcontroller.controller.api.ControllerService;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleNotifier;
+import io.mqcontroller.controller.config.Settings;
+import io.mqcontroller.controller.decide.ControllerZones;
 import io.mqcontroller.controller.decide.ElectionPolicy;
 import io.mqcontroller.controller.history.ElectionCauses;
 import io.mqcontroller.controller.history.HistorySink;
@@ -27,6 +29,7 @@ import io.mqcontroller.controller.mastership.GroupAssessor;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LeaderTask;
 import io.mqcontroller.controller.mastership.LeaseLength;
+import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.mastership.LogComparisonOrders;
 import io.mqcontroller.controller.mastership.LogContradictions;
 import io.mqcontroller.controller.mastership.LogMarks;
@@ -54,6 +57,7 @@ import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.raft.core.NodeId;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -88,7 +92,6 @@ public final class ControllerCore {
     private static final long MEND_INTERVAL_MS = 100;
     private static final int RECENT_STATES = 64;
 
-    private final ControllerSettings settings;
     private final Consensus consensus;
     private final ControllerObserver observer;
     private final LoopClock clock;
@@ -136,17 +139,18 @@ public final class ControllerCore {
             ControllerObserver observer,
             HistorySink history,
             LongSupplier wallMs) {
-        this.settings = settings;
         this.consensus = consensus;
         this.observer = observer;
-        clock = new LoopClock(settings.stallMs(), wallMs);
-        log = new DecisionLog(consensus, observer, settings.maxInflightProposals(), settings.maxBatchRecords());
-        liveness = new ReplicaLiveness(consensus.self(), settings.liveness());
+        clock = new LoopClock(ControllerSettings.STALL_MS, wallMs);
+        log = new DecisionLog(
+                consensus, observer, ControllerSettings.MAX_INFLIGHT_PROPOSALS, settings.maxBatchRecords());
+        liveness = new ReplicaLiveness(consensus.self(), settings.values());
         lags = new SlaveLags(liveness, agents);
-        leases = new MasterLeases(settings.lease(), clock, log, () -> consensus.allKnow(KNOWS_ACK_RULE));
+        LeaseSettings lease = new LeaseSettings(settings.get(Settings.MASTER_LEASE));
+        leases = new MasterLeases(lease, clock, log, () -> consensus.allKnow(KNOWS_ACK_RULE));
         LogMarks marks = new LogMarks(clock, log, liveness, () -> consensus.allKnow(KNOWS_LOG_MARKS));
         Losses losses = new Losses(clock, log, marks);
-        FlappingBrake brake = new FlappingBrake(clock, settings.liveness().maxFlappingBackoffMs());
+        FlappingBrake brake = new FlappingBrake(clock, settings.get(Settings.MAX_FLAPPING_BACKOFF_MS));
         elections = new Elections(
                 settings,
                 clock,
@@ -168,19 +172,18 @@ public final class ControllerCore {
         view = new ViewRefresh(clock, log, liveness, agents, lags, problems);
         drains = new Drains(clock, log, marks, switchOvers, assessor, observer);
         logs = new LogContradictions(log, liveness, () -> consensus.allKnow(KNOWS_PARTED_LOGS));
-        SyncStateSets syncStateSets =
-                new SyncStateSets(settings, clock, log, liveness, elections, logs, marks, observer);
+        SyncStateSets syncStateSets = new SyncStateSets(clock, log, liveness, elections, logs, marks, observer);
         heartbeats = new HeartbeatIntake(
                 clock, log, liveness, elections, marks, losses, syncStateSets, lags, identities, observer);
         forwarding = new HeartbeatForwarding(
-                clock, consensus, log, liveness, heartbeats, observer, settings.relayIntervalMs());
+                clock, consensus, log, liveness, heartbeats, observer, ControllerSettings.RELAY_INTERVAL_MS);
         LogComparisonOrders logOrders = new LogComparisonOrders(log, agents);
         requests = new RequestHandler(
                 clock,
                 log,
                 liveness,
                 elections,
-                new ElectionRequests(settings, clock, log, liveness, elections, observer),
+                new ElectionRequests(clock, log, liveness, elections, observer),
                 marks,
                 losses,
                 pauses,
@@ -217,7 +220,9 @@ public final class ControllerCore {
                         logs,
                         lags,
                         problems,
-                        () -> settings.zones().obstacle(consensus.voters())),
+                        () -> ControllerZones.obstacle(
+                                settings.values().find(Settings.ZONES).orElse(Collections.emptySortedMap()),
+                                consensus.voters())),
                 logOrders,
                 identities,
                 () -> consensus.allKnow(KNOWS_LIFECYCLES),
@@ -249,9 +254,9 @@ public final class ControllerCore {
                 marks,
                 switchOvers,
                 drains,
-                new PreferredMasters(settings.preferredMasterHoldMs(), clock, log, switchOvers, assessor),
+                new PreferredMasters(settings.get(Settings.PREFERRED_MASTER_HOLD), clock, log, switchOvers, assessor),
                 syncStateSets,
-                new LeaseLength(settings.lease(), clock, log),
+                new LeaseLength(lease, clock, log),
                 identities,
                 corrections,
                 agents::clear,
@@ -390,7 +395,7 @@ public final class ControllerCore {
 
     private boolean mustRefuse() {
         electionsAreDue |= log.mendForReads();
-        return log.isBroken() || log.pendingReplies() >= settings.maxWaitingAnswers();
+        return log.isBroken() || log.pendingReplies() >= ControllerSettings.MAX_WAITING_ANSWERS;
     }
 
     private void onHeartbeat(ControllerService.Heartbeat heartbeat) {

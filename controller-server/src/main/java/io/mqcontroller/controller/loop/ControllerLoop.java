@@ -69,7 +69,7 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
         this.observer = observer;
         this.monotonicMs = monotonicMs;
         this.faults = faults;
-        mailbox = new Mailbox(settings.mailboxCapacity());
+        mailbox = new Mailbox(ControllerSettings.MAILBOX_CAPACITY);
         consensus = new RaftConsensus(self, mailbox);
         core = new ControllerCore(settings, consensus, policy, notifier, observer, history, System::currentTimeMillis);
         stateMachine = new LoopStateMachine(mailbox);
@@ -200,8 +200,8 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
                 long nowMs = monotonicMs.getAsLong();
                 long sleepMs = stopping ? 0 : Math.max(0, Math.min(MAX_SLEEP_MS, core.nextDueMs() - nowMs));
                 List<ControllerEvent> events = core.awaitsRound()
-                        ? mailbox.takeAfterRound(settings.maxTurnEvents(), sleepMs)
-                        : mailbox.take(settings.maxTurnEvents(), sleepMs);
+                        ? mailbox.takeAfterRound(ControllerSettings.MAX_TURN_EVENTS, sleepMs)
+                        : mailbox.take(ControllerSettings.MAX_TURN_EVENTS, sleepMs);
                 core.turn(monotonicMs.getAsLong(), events);
                 view = core.view();
                 checkpoint = core.checkpoint();

@@ -27,6 +27,9 @@ import java.util.function.Consumer;
  * first heartbeat of the replica that asks, or for the lease of the old master; {@link Elections} then has it attempted again.
  */
 public final class ElectionRequests {
+
+    /** A requested election waits this long for the first heartbeat of the replica that asks. */
+    private static final long HEARTBEAT_WAIT_MS = 500;
     /** A new master may ask for an election before it has heard that it was elected. */
     private static final long CROSSING_MS = 1_000;
 
@@ -38,13 +41,12 @@ public final class ElectionRequests {
     private final ControllerObserver observer;
 
     public ElectionRequests(
-            ControllerSettings settings,
             LoopClock clock,
             DecisionLog log,
             ReplicaLiveness liveness,
             Elections elections,
             ControllerObserver observer) {
-        heartbeatWaitMs = settings.heartbeatWaitMs();
+        heartbeatWaitMs = HEARTBEAT_WAIT_MS;
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;

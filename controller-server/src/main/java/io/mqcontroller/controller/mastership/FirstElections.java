@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -19,6 +20,10 @@ import org.slf4j.LoggerFactory;
  * That time runs only while a replica is heard: brokers may be started long after their controllers.
  */
 final class FirstElections {
+
+    /** For more replicas, if those that are there hold data. Brokers look for the controller every 5 s. */
+    private static final long WAIT_MS = 6_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(FirstElections.class);
 
     private final ControllerSettings settings;
@@ -54,7 +59,7 @@ final class FirstElections {
         if (state.firstElectionSinceMs == GroupSoftState.NEVER) {
             return false;
         }
-        long dueMs = Math.max(dueMs(group, state), state.firstElectionSinceMs + settings.firstElectionWaitMs());
+        long dueMs = Math.max(dueMs(group, state), state.firstElectionSinceMs + WAIT_MS);
         if (clock.nowMs() < dueMs) {
             timers.at(dueMs, group.key());
             return false;
@@ -71,9 +76,9 @@ final class FirstElections {
         }
         begin(group, state);
         if (knowEpochs || holders.isEmpty()) {
-            return state.firstElectionSinceMs + settings.firstElectionWaitMs();
+            return state.firstElectionSinceMs + WAIT_MS;
         }
-        long lastMs = state.firstElectionSinceMs + settings.firstElectionWaitForOldLogMs();
+        long lastMs = state.firstElectionSinceMs + settings.get(Settings.FIRST_ELECTION_WAIT_MS);
         if (holders.size() == 1) {
             state.severalHoldDataSinceMs = GroupSoftState.NEVER;
             return lastMs;
@@ -81,7 +86,7 @@ final class FirstElections {
         if (state.severalHoldDataSinceMs == GroupSoftState.NEVER) {
             state.severalHoldDataSinceMs = clock.nowMs();
         }
-        return Math.min(lastMs, state.severalHoldDataSinceMs + settings.firstElectionWaitMs());
+        return Math.min(lastMs, state.severalHoldDataSinceMs + WAIT_MS);
     }
 
     /** Whether a replica from before these controllers, which most likely holds data, has not told of its log. */

@@ -1,12 +1,15 @@
 package io.mqcontroller.controller.mastership;
 
+import io.mqcontroller.controller.config.Settings;
+import io.mqcontroller.proto.config.SettingValues;
+
 /**
  * Length of the leases under which masters may take writes without hearing from the leader.
  *
  * @param leaseMs length, counted by the agent from the sending of its heartbeat
  */
 public record LeaseSettings(long leaseMs) {
-    public static final LeaseSettings DEFAULT = new LeaseSettings(2_000);
+    public static final LeaseSettings DEFAULT = new LeaseSettings(SettingValues.DEFAULTS.get(Settings.MASTER_LEASE));
 
     /** Margin for clocks that differ in speed by a tenth, and for the agent to act. */
     private static final long DRIFT_SHARE = 10;

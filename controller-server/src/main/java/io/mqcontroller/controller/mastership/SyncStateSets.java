@@ -32,10 +32,12 @@ import java.util.function.Consumer;
  * may be from before: so a change that only an old heartbeat contradicts waits for a newer one.
  */
 public final class SyncStateSets implements LeaderTask {
+
+    /** A rejected expansion of a SyncStateSet is settled with a new epoch at most this often per group. */
+    private static final long SETTLE_INTERVAL_MS = 2_000;
     /** How long a change waits for a heartbeat: brokers send one each second, and wait 3 s for this answer. */
     private static final long HEARTBEAT_WAIT_MS = 2_000;
 
-    private final ControllerSettings settings;
     private final LoopClock clock;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
@@ -52,7 +54,6 @@ public final class SyncStateSets implements LeaderTask {
             ControllerService.AlterSyncStateSet request, Consumer<Reply<RoleView>> answer, long untilMs) {}
 
     public SyncStateSets(
-            ControllerSettings settings,
             LoopClock clock,
             DecisionLog log,
             ReplicaLiveness liveness,
@@ -60,7 +61,6 @@ public final class SyncStateSets implements LeaderTask {
             LogContradictions logs,
             LogMarks marks,
             ControllerObserver observer) {
-        this.settings = settings;
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
@@ -108,7 +108,7 @@ public final class SyncStateSets implements LeaderTask {
         GroupSoftState state = elections.softState(group.key());
         // A master with an agent handles a refusal; others need a new epoch.
         boolean mustSettle = !hasAgent(group);
-        long settleDueMs = state.settledAtMs + settings.settleIntervalMs();
+        long settleDueMs = state.settledAtMs + SETTLE_INTERVAL_MS;
         ControllerService.AlterSyncStateSet request = asked.request;
         Decision<AlterSyncStateSet.Altered> decision = AlterSyncStateSet.decide(
                 group,

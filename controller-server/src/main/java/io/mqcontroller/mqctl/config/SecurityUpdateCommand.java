@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.config;
 
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.raft.core.NodeId;
@@ -171,8 +172,8 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
             String store =
                     template.find("controllerStorePath").orElse(cluster.store().toString());
             keys.put("controllerStorePath", store + "/" + id);
-            if (template.find("httpListenPort").isPresent() && cluster.http().port() != 0) {
-                keys.put("httpListenPort", Integer.toString(cluster.http().port() + onHost.indexOf(id)));
+            if (template.find("httpListenPort").isPresent() && cluster.get(Settings.HTTP_PORT) != 0) {
+                keys.put("httpListenPort", Integer.toString(cluster.get(Settings.HTTP_PORT) + onHost.indexOf(id)));
             }
         }
         // The template's own address is none that the other machines have.

@@ -5,8 +5,10 @@ import io.mqcontroller.controller.api.RoleNotifier;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.config.LiveConfig;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.loop.ControllerLoop;
+import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
@@ -103,7 +105,7 @@ final class ControllerDaemon implements AutoCloseable {
         };
         this.version = version;
         metrics = new Metrics(version, config.store());
-        apacheMetrics = config.http().metricsApacheNames()
+        apacheMetrics = config.get(Settings.METRICS_APACHE_NAMES)
                 ? Optional.of(new ApacheMetrics(
                         metrics,
                         config.cluster(),
@@ -148,7 +150,7 @@ final class ControllerDaemon implements AutoCloseable {
                 daemon.config.cluster(),
                 daemon.config.self(),
                 daemon.config.members(),
-                daemon.config.http().port(),
+                daemon.config.get(Settings.HTTP_PORT),
                 daemon.config.store());
         return daemon;
     }
@@ -167,7 +169,7 @@ final class ControllerDaemon implements AutoCloseable {
         });
 
         ControllerLoop loop = loop(new RoleNotifiers(live::notifyBrokerRoleChanged, notifier, agents));
-        DiskReserve reserve = new DiskReserve(config.store(), config.raft().diskReserveBytes());
+        DiskReserve reserve = new DiskReserve(config.store(), config.get(Settings.DISK_RESERVE_BYTES));
         SelfRepairingLogStore store = ControllerStore.open(config, reserve);
         HistoryFile history =
                 HistoryFile.open(config.store(), () -> store.knownStores().ownNumber(), loop.history());
@@ -317,7 +319,7 @@ final class ControllerDaemon implements AutoCloseable {
         ControllerMetrics controllerMetrics = new ControllerMetrics(metrics, apacheNames());
         ControllerLoop loop = new ControllerLoop(
                 config.self(),
-                SettingsOf.loop(config),
+                ControllerSettings.of(config.values()),
                 ConfigChangeListener.policy(live),
                 notices,
                 controllerMetrics,
@@ -328,10 +330,10 @@ final class ControllerDaemon implements AutoCloseable {
         new StateMetrics(metrics, loop::checkpoint);
         new LogDamageMetrics(metrics, loop::view);
         BrokerCertificateMetrics.register(metrics, loop::view);
-        if (config.http().metricsPerBroker()) {
+        if (config.get(Settings.METRICS_PER_BROKER)) {
             new SlaveMetrics(metrics, loop::view);
         }
-        if (config.http().metricsApacheNames()) {
+        if (config.get(Settings.METRICS_APACHE_NAMES)) {
             new ApacheHaMetrics(metrics, loop::view);
         }
         return loop;

@@ -2,8 +2,8 @@ package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.ConfigLoader;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
-import io.mqcontroller.controller.config.ControllerConfig.LogFormat;
 import io.mqcontroller.controller.config.InvalidConfigException;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.raft.core.LogDamagedException;
 import io.mqcontroller.server.console.PasswordHash;
 import io.mqcontroller.wire.Version;
@@ -107,7 +107,7 @@ public final class ControllerMain implements Callable<Integer> {
 
     /** Sets the log format. Must run before the first logger is made, because Logback reads it once. */
     static void chooseLogFormat(Loaded loaded) {
-        if (loaded.config().logFormat() == LogFormat.JSON) {
+        if (loaded.config().get(Settings.LOG_FORMAT).equals("json")) {
             System.setProperty("logback.configurationFile", "logback-json.xml");
         }
     }

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.access.AccessControl;
@@ -23,19 +24,19 @@ final class HttpAccess implements HttpGuard {
     /** Whoever asks these has neither a login nor another way to tell whether this controller lives. */
     private static final List<String> PROBES = List.of("/livez", "/readyz", "/healthz");
 
-    private final ControllerConfig.Http config;
+    private final ControllerConfig config;
     private final AccessControl access;
     private final Optional<Console> console;
     private final Set<String> ownNames = new TreeSet<>();
 
     HttpAccess(ControllerConfig config, AccessControl access, Optional<Console> console) {
-        this.config = config.http();
+        this.config = config;
         this.access = access;
         this.console = console;
         Stream.concat(config.members().values().stream(), config.advertised().values().stream())
                 .map(HostPort::host)
                 .forEach(ownNames::add);
-        ownNames.addAll(List.of("localhost", config.http().host()));
+        ownNames.addAll(List.of("localhost", config.get(Settings.HTTP_HOST)));
     }
 
     @Override
@@ -43,11 +44,12 @@ final class HttpAccess implements HttpGuard {
         if (PROBES.contains(request.path())) {
             return Optional.empty();
         }
-        if (config.tls() == TlsSettings.Mode.ENFORCING && !request.caller().encrypted()) {
+        if (config.get(Settings.HTTP_TLS) == TlsSettings.Mode.ENFORCING
+                && !request.caller().encrypted()) {
             return Optional.of(toHttps(request));
         }
         if (!access.enforcement().isEnabled()
-                || config.free().contains(request.path())
+                || config.get(Settings.HTTP_FREE).contains(request.path())
                 || DocPages.isPublic(request.path())) {
             return Optional.empty();
         }

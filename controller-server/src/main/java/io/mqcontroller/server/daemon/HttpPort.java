@@ -1,6 +1,7 @@
 package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.config.TlsSettings;
 import io.mqcontroller.raft.transport.EventLoops;
 import io.mqcontroller.server.access.AccessControl;
@@ -16,6 +17,7 @@ import io.mqcontroller.server.manual.DocPages;
 import io.mqcontroller.server.metrics.Metrics;
 import io.mqcontroller.server.port.PortTls;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,7 @@ final class HttpPort implements AutoCloseable {
      * @throws IOException if the port is taken, or the console's password can't be read
      */
     static Optional<HttpPort> open(
-            ControllerConfig controller,
+            ControllerConfig config,
             DaemonSecurity security,
             EventLoops loops,
             Metrics metrics,
@@ -49,8 +51,8 @@ final class HttpPort implements AutoCloseable {
             ConsoleSources sources,
             Executor mayWait)
             throws IOException {
-        ControllerConfig.Http config = controller.http();
-        if (config.port() == 0) {
+
+        if (config.get(Settings.HTTP_PORT) == 0) {
             return Optional.empty();
         }
         HealthPage whetherReady = new HealthPage(sources.checks());
@@ -64,29 +66,29 @@ final class HttpPort implements AutoCloseable {
                         "/healthz",
                         whetherReady))
                 .with(DocPages.site(mayWait));
-        Optional<Console> console =
-                config.console() ? Optional.of(console(config, sources, security.access())) : Optional.empty();
+        Optional<Console> console = config.get(Settings.CONSOLE)
+                ? Optional.of(console(config, sources, security.access()))
+                : Optional.empty();
         HttpSite site = console.map(Console::site).map(pages::with).orElse(pages);
         HttpDoor door = new HttpDoor(
-                config.tls() == TlsSettings.Mode.DISABLED ? PortTls.NONE : security.tls(),
+                config.get(Settings.HTTP_TLS) == TlsSettings.Mode.DISABLED ? PortTls.NONE : security.tls(),
                 security.access()::callerAt,
-                new HttpAccess(controller, security.access(), console));
+                new HttpAccess(config, security.access(), console));
         try {
-            return Optional.of(
-                    new HttpPort(HttpServer.start(config.host(), config.port(), loops, site, door), console));
+            return Optional.of(new HttpPort(
+                    HttpServer.start(config.get(Settings.HTTP_HOST), config.get(Settings.HTTP_PORT), loops, site, door),
+                    console));
         } catch (IOException e) {
             console.ifPresent(Console::close);
             throw e;
         }
     }
 
-    private static Console console(ControllerConfig.Http config, ConsoleSources sources, AccessControl access)
+    private static Console console(ControllerConfig config, ConsoleSources sources, AccessControl access)
             throws IOException {
-        Optional<PasswordHash> password = Optional.empty();
-        if (config.consolePassword().isPresent()) {
-            password = Optional.of(PasswordHash.read(config.consolePassword().get()));
-        }
-        return Console.start(sources, password, access);
+        Optional<Path> file = config.values().find(Settings.CONSOLE_PASSWORD);
+        return Console.start(
+                sources, file.isPresent() ? Optional.of(PasswordHash.read(file.get())) : Optional.empty(), access);
     }
 
     /** The console last: requests to a closed console would get no answer. */

@@ -1,9 +1,7 @@
 package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.config.ControllerConfig;
-import io.mqcontroller.controller.decide.ControllerZones;
-import io.mqcontroller.controller.mastership.ControllerSettings;
-import io.mqcontroller.controller.mastership.LeaseSettings;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.core.RaftSettings;
@@ -33,13 +31,12 @@ final class SettingsOf {
     }
 
     private static RaftSettings raft(ControllerConfig config, Configuration firstMembers) {
-        RaftSettings sound =
-                RaftSettings.defaults(config.self(), firstMembers, config.raft().electionTimeoutMs());
+        RaftSettings sound = RaftSettings.defaults(config.self(), firstMembers, config.get(Settings.ELECTION_TIMEOUT));
         return sound.withPace(
-                        config.raft().heartbeatIntervalMs(),
-                        Math.max(1, config.raft().heartbeatIntervalMs() / 4))
+                        config.get(Settings.HEARTBEAT_INTERVAL),
+                        Math.max(1, config.get(Settings.HEARTBEAT_INTERVAL) / 4))
                 .withSnapshots(
-                        config.raft().snapshotThresholdEntries(),
+                        config.get(Settings.SNAPSHOT_ENTRIES),
                         sound.snapshotThresholdBytes(),
                         sound.retainedEntries(),
                         sound.snapshotChunkBytes());
@@ -55,39 +52,27 @@ final class SettingsOf {
                 config.self(),
                 config.members().get(config.self()).toString(),
                 peers,
-                2 * config.raft().electionTimeoutMs(),
+                2 * config.get(Settings.ELECTION_TIMEOUT),
                 stores,
                 Feature.capabilities());
     }
 
-    static ControllerSettings loop(ControllerConfig config) {
-        ControllerSettings sound = ControllerSettings.DEFAULT;
-        return sound.withLiveness(sound.liveness()
-                        .withConnectionLossGraceMs(config.brokerConnectionLossGraceMs())
-                        .withRestartWaitMs(config.restartElectionWaitMs())
-                        .withMaxFlappingBackoffMs(config.maxFlappingBackoffMs()))
-                .withZones(new ControllerZones(config.zones()))
-                .withLease(new LeaseSettings(config.masterLeaseMs()))
-                .withPreferredMasterHoldMs(config.preferredMasterHoldMs())
-                .withFirstElectionWaitForOldLogMs(config.firstElectionWaitMs());
-    }
-
     static RemotingSettings remoting(ControllerConfig config) {
         RemotingSettings sound = RemotingSettings.DEFAULT;
-        return sound.with(sound.connection().withIdleTimeoutMs(config.network().idleTimeoutSeconds() * 1_000L));
+        return sound.with(sound.connection().withIdleTimeoutMs(config.get(Settings.IDLE_TIMEOUT_MS)));
     }
 
     static AgentSettings agents(ControllerConfig config) {
-        return AgentSettings.DEFAULT.withIdleTimeoutMs(config.network().idleTimeoutSeconds() * 1_000L);
+        return AgentSettings.DEFAULT.withIdleTimeoutMs(config.get(Settings.IDLE_TIMEOUT_MS));
     }
 
     static RpcSettings rpc(ControllerConfig config) {
         return new RpcSettings(
-                config.network().host(),
-                config.network().port(),
-                config.network().maxConnections(),
+                config.get(Settings.BIND),
+                config.members().get(config.self()).port(),
+                config.get(Settings.MAX_CONNECTIONS),
                 FIRST_BYTES_TIMEOUT_MS,
-                config.http().port());
+                config.get(Settings.HTTP_PORT));
     }
 
     /** The addresses by which brokers reach the controllers. */

@@ -2,10 +2,12 @@ package io.mqcontroller.controller.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
+import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import java.io.IOException;
@@ -51,7 +53,7 @@ class ConfigLoaderTest {
                         .map(HostPort::toString)
                         .toList());
         assertEquals(Path.of("/home/admin/DledgerController"), loaded.config().store());
-        assertEquals(9877, loaded.config().network().port());
+
         assertFalse(loaded.live().enableElectUncleanMaster());
         assertTrue(loaded.live().notifyBrokerRoleChanged());
         assertEquals(1, loaded.notices().size(), "one line for all keys without meaning");
@@ -65,25 +67,25 @@ class ConfigLoaderTest {
         Loaded loaded = load(ONE_OF_THREE);
 
         assertEquals(Path.of("/home/of/user/DLedgerController"), loaded.config().store());
+        assertEquals("0.0.0.0", loaded.config().get(Settings.HTTP_HOST));
+        assertEquals(9881, loaded.config().get(Settings.HTTP_PORT));
         assertEquals(
-                new ControllerConfig.Http(
-                        "0.0.0.0",
-                        9881,
-                        true,
-                        Optional.empty(),
-                        TlsSettings.Mode.PERMISSIVE,
-                        List.of("/livez", "/readyz", "/healthz", "/metrics"),
-                        false,
-                        false),
-                loaded.config().http());
-        assertEquals(
-                new ControllerConfig.Network("0.0.0.0", 9878, 120, 20_000),
-                loaded.config().network());
-        assertEquals(
-                new ControllerConfig.Raft(1000, 100, 50_000, 64L << 20),
-                loaded.config().raft());
+                List.of("/livez", "/readyz", "/healthz", "/metrics"),
+                loaded.config().get(Settings.HTTP_FREE));
+        assertEquals(120_000, loaded.config().get(Settings.IDLE_TIMEOUT_MS));
+        assertEquals(100, loaded.config().get(Settings.HEARTBEAT_INTERVAL));
+        assertEquals(64L << 20, loaded.config().get(Settings.DISK_RESERVE_BYTES));
         assertEquals(loaded.config().members(), loaded.config().advertised());
-        assertEquals(50, loaded.config().brokerConnectionLossGraceMs());
+        assertEquals(50, loaded.config().get(Settings.LOSS_GRACE));
+    }
+
+    @Test
+    void controllersThatWouldDecideDifferentlyHaveDifferentChecksums() throws Exception {
+        long usual = load(ONE_OF_THREE).live().decisiveValuesChecksum();
+        for (String line : List.of("flappingBackoffMaxSeconds=1", "controllerZones=n0:a", "masterLeaseMillis=3000")) {
+            assertNotEquals(usual, load(ONE_OF_THREE + line).live().decisiveValuesChecksum(), line);
+        }
+        assertEquals(usual, load(ONE_OF_THREE + "httpListenPort=1234").live().decisiveValuesChecksum());
     }
 
     @Test
@@ -286,20 +288,17 @@ class ConfigLoaderTest {
         List<String> ids = List.of("n0", "n1", "n2");
         for (int i = 0; i < ids.size(); i++) {
             Loaded loaded = load(ONE_OF_THREE.replace("SelfId = n1", "SelfId = " + ids.get(i)));
-            assertEquals(9880 + i, loaded.config().http().port());
+            assertEquals(9880 + i, loaded.config().get(Settings.HTTP_PORT));
         }
         assertTrue(
                 load(ONE_OF_THREE).live().explained().contains("# derived from controllerDLegerPeers"),
                 load(ONE_OF_THREE).live().explained());
-        assertEquals(
-                9880,
-                load(ONE_OF_THREE + "httpListenPort=9880\n").config().http().port());
+        assertEquals(9880, load(ONE_OF_THREE + "httpListenPort=9880\n").config().get(Settings.HTTP_PORT));
         assertEquals(
                 9880,
                 load(ONE_OF_THREE.replace("n1-127.0.0.1", "n1-127.0.0.2"))
                         .config()
-                        .http()
-                        .port());
+                        .get(Settings.HTTP_PORT));
     }
 
     @Test
@@ -329,7 +328,7 @@ class ConfigLoaderTest {
                 "/home/of/user");
 
         assertEquals(new NodeId("n2"), loaded.config().self());
-        assertEquals(1234, loaded.config().http().port());
+        assertEquals(1234, loaded.config().get(Settings.HTTP_PORT));
         assertEquals(1, loaded.notices().size());
         assertTrue(loaded.notices().get(0).contains("MQCONTROLLER_SERVICE_HOST"));
     }

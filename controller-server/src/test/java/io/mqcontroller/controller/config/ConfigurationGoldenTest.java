@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.config;
 
+import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.raft.compatibility.GoldenFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;

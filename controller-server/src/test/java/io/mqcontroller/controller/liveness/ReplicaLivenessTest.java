@@ -10,6 +10,7 @@ import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Groups;
 import io.mqcontroller.controller.state.ReplicaReport;
+import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.raft.core.NodeId;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,7 @@ class ReplicaLivenessTest {
     private static final ReplicaKey ONE = new ReplicaKey(Groups.KEY, new BrokerId(1));
     private static final ReplicaKey TWO = new ReplicaKey(Groups.KEY, new BrokerId(2));
 
-    private final ReplicaLiveness liveness = new ReplicaLiveness(SELF, LivenessSettings.DEFAULT);
+    private final ReplicaLiveness liveness = new ReplicaLiveness(SELF, SettingValues.DEFAULTS);
 
     private static HeartbeatReport beat(ReplicaKey key, long connection, long atMs) {
         return beat(key, "h:" + key.id(), connection, atMs, 10_000, 100);
@@ -287,8 +288,7 @@ class ReplicaLivenessTest {
 
     @Test
     void strangersCannotFillTheTable() {
-        LivenessSettings small = new LivenessSettings(50, 10_000, 1_000, 300_000, 3_000, 10, 20_000, 0);
-        ReplicaLiveness table = new ReplicaLiveness(SELF, small);
+        ReplicaLiveness table = new ReplicaLiveness(SELF, SettingValues.DEFAULTS, 10);
         for (long id = 1; id <= 10; id++) {
             table.hear(beat(new ReplicaKey(Groups.KEY, new BrokerId(id)), 1, 0), SELF, 0);
         }

@@ -11,11 +11,12 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.ReplicaProblem;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.UncleanPolicy;
-import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.loop.CoreHarness.Broker;
+import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.SnapshotCodec;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which replicas are elected after restarts, after an election whose winner never began, and with partial logs. */
 class CandidatesTest {
-    private static final long WAIT_MS = LivenessSettings.DEFAULT.restartWaitMs();
+    private static final long WAIT_MS = ControllerSettings.DEFAULT.get(Settings.RESTART_ELECTION_WAIT_MS);
     private static final long END = 1_000;
     private static final long FLUSHED = 800;
 

@@ -30,6 +30,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ElectionReason;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.config.SettingValues;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.raft.core.NodeId;
@@ -65,23 +66,7 @@ public final class CoreHarness {
 
     /** The usual settings, but each record fills a batch: so several proposals are under way at once. */
     static ControllerSettings oneRecordABatch() {
-        ControllerSettings usual = ControllerSettings.DEFAULT;
-        return new ControllerSettings(
-                usual.liveness(),
-                usual.lease(),
-                usual.mailboxCapacity(),
-                usual.maxTurnEvents(),
-                usual.maxInflightProposals(),
-                1,
-                usual.maxWaitingAnswers(),
-                usual.relayIntervalMs(),
-                usual.firstElectionWaitMs(),
-                usual.firstElectionWaitForOldLogMs(),
-                usual.heartbeatWaitMs(),
-                usual.settleIntervalMs(),
-                usual.preferredMasterHoldMs(),
-                usual.stallMs(),
-                usual.zones());
+        return new ControllerSettings(SettingValues.DEFAULTS, 1);
     }
 
     /** Records the events of the observer. */

@@ -190,7 +190,7 @@ class IdentityTest {
     void moreAnswersThanMayWaitAreRefusedByName() {
         h.group("g", 1);
         h.commits = false;
-        int limit = ControllerSettings.DEFAULT.maxWaitingAnswers();
+        int limit = ControllerSettings.MAX_WAITING_ANSWERS;
         ControllerEvent[] asks = new ControllerEvent[limit];
         for (int i = 0; i < limit; i++) {
             asks[i] = new ControllerEvent.Ask<GroupRef, RoleView>(

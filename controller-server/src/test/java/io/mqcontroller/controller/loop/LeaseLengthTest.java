@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.LeaseAnswer;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -35,7 +36,7 @@ class LeaseLengthTest {
 
     private void succeed(long leaseMs) {
         CoreHarness before = h;
-        h = new CoreHarness(new InSyncFirstPolicy(), ControllerSettings.DEFAULT.withLease(new LeaseSettings(leaseMs)));
+        h = new CoreHarness(new InSyncFirstPolicy(), ControllerSettings.DEFAULT.with(Settings.MASTER_LEASE, leaseMs));
         List<Agent> known = agents == null ? List.of() : agents.all;
         agents = new Agents(h);
         known.forEach(agent -> agents.all.add(agents.new Agent(agent.broker)));
@@ -139,7 +140,7 @@ class LeaseLengthTest {
 
     @Test
     void aRecordThatWasNotTakenIsWrittenAgain() {
-        h = new CoreHarness(new InSyncFirstPolicy(), ControllerSettings.DEFAULT.withLease(new LeaseSettings(LONG_MS)));
+        h = new CoreHarness(new InSyncFirstPolicy(), ControllerSettings.DEFAULT.with(Settings.MASTER_LEASE, LONG_MS));
         h.commits = false;
         h.lead(1);
         h.deliver(h.raft.rejectNext(Rejection.OVERLOADED));

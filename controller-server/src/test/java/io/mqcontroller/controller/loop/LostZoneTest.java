@@ -2,7 +2,7 @@ package io.mqcontroller.controller.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.controller.decide.ControllerZones;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LostZoneTest {
     private final CoreHarness h = new CoreHarness(
             new InSyncFirstPolicy(),
-            ControllerSettings.DEFAULT.withZones(
-                    new ControllerZones(new TreeMap<>(Map.of("n0", "a", "n1", "b", "n2", "c", "n3", "a", "n4", "b")))));
+            ControllerSettings.DEFAULT.with(
+                    Settings.ZONES, new TreeMap<>(Map.of("n0", "a", "n1", "b", "n2", "c", "n3", "a", "n4", "b"))));
     private final Agents agents = new Agents(h);
 
     private List<Agent> start(String layout, int minimum) {

@@ -13,9 +13,9 @@ import io.mqcontroller.controller.api.GroupRef;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.KnownState;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.mastership.ControllerSettings;
-import io.mqcontroller.controller.mastership.LeaseSettings;
 import io.mqcontroller.controller.replication.Consensus;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -83,8 +83,8 @@ final class ManyGroups {
     ManyGroups(int groups, long beatMs) {
         this.groups = groups;
         this.beatMs = beatMs;
-        LeaseSettings lease = new LeaseSettings(LEASE_BEATS * beatMs);
-        settings = ControllerSettings.DEFAULT.withLease(lease);
+
+        settings = ControllerSettings.DEFAULT.with(Settings.MASTER_LEASE, LEASE_BEATS * beatMs);
         core = newCore();
         dead.set(0, groups * REPLICAS);
         deliver(List.of(new ControllerEvent.Leading(1)));
@@ -234,7 +234,7 @@ final class ManyGroups {
                 turn.add(ask(RequestHandler::agentHeartbeat, heartbeat(agent / REPLICAS, agent % REPLICAS + 1)));
                 beats++;
             }
-            if (turn.size() == settings.maxTurnEvents()) {
+            if (turn.size() == ControllerSettings.MAX_TURN_EVENTS) {
                 deliver(turn);
                 turn.clear();
             }
@@ -307,8 +307,8 @@ final class ManyGroups {
             }
         }
         long beganMs = nowMs;
-        for (int from = 0; from < news.size(); from += settings.maxTurnEvents()) {
-            deliver(news.subList(from, Math.min(news.size(), from + settings.maxTurnEvents())));
+        for (int from = 0; from < news.size(); from += ControllerSettings.MAX_TURN_EVENTS) {
+            deliver(news.subList(from, Math.min(news.size(), from + ControllerSettings.MAX_TURN_EVENTS)));
         }
         while (!waiting.isEmpty()) {
             for (int group = waiting.nextSetBit(0); group >= 0; group = waiting.nextSetBit(group + 1)) {

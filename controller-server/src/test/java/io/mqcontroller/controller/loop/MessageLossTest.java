@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.ConnectionId;
 import io.mqcontroller.controller.api.ControllerService;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.history.HistoryEvent.Kind;
-import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
+import io.mqcontroller.controller.mastership.ControllerSettings;
 import io.mqcontroller.controller.replication.LossCodec;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
@@ -216,7 +217,7 @@ class MessageLossTest {
         two.broker.beating = true;
         two.candidacy = new Candidacy(0, 1_000, 0, tailKept, true);
         two.register();
-        agents.pass(2 * LivenessSettings.DEFAULT.restartWaitMs());
+        agents.pass(2 * ControllerSettings.DEFAULT.get(Settings.RESTART_ELECTION_WAIT_MS));
         assertEquals(2, h.master("g"));
 
         report(Tails.of("t", Acknowledged.NEVER, Truncation.State.OPEN, 0));

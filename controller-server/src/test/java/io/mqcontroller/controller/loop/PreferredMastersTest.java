@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.HandOverReport;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -27,7 +28,8 @@ class PreferredMastersTest {
 
     /** Three equal replicas with agents that can hand over; the first is master, and the second preferred. */
     private List<Agent> group(long holdMs) {
-        h = new CoreHarness(new InSyncFirstPolicy(), ControllerSettings.DEFAULT.withPreferredMasterHoldMs(holdMs));
+        h = new CoreHarness(
+                new InSyncFirstPolicy(), ControllerSettings.DEFAULT.with(Settings.PREFERRED_MASTER_HOLD, holdMs));
         h.lead(1);
         agents = new Agents(h);
         List<Agent> members = agents.group("g", 3);

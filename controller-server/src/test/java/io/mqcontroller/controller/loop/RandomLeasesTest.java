@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.InSyncFirstPolicy;
 import io.mqcontroller.controller.decide.UncleanPolicy;
-import io.mqcontroller.controller.liveness.LivenessSettings;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.loop.CoreHarness.Answer;
 import io.mqcontroller.controller.mastership.ControllerSettings;
@@ -62,7 +62,7 @@ class RandomLeasesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
     void nobodyElseHoldsALeaseWhenAMasterIsRecorded(long seed) {
-        run(seed, ControllerSettings.DEFAULT.withLiveness(LivenessSettings.DEFAULT.withMaxFlappingBackoffMs(0)));
+        run(seed, ControllerSettings.DEFAULT.with(Settings.MAX_FLAPPING_BACKOFF_MS, 0L));
         assertTrue(changes > 20, "masters changed: " + changes);
     }
 

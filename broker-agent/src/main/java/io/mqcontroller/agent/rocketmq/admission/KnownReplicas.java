@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.admission;
 
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.runtime.HostPort;
+import io.mqcontroller.agent.runtime.HostLookup;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -66,7 +66,7 @@ public final class KnownReplicas {
         // registered.
         boolean fromThisMachine = remote.equals(local) || remote.equals(InetAddress.getLoopbackAddress());
         try {
-            for (InetSocketAddress registered : HostPort.resolve(address)) {
+            for (InetSocketAddress registered : HostLookup.resolve(address)) {
                 if (registered.getAddress().equals(remote) || (fromThisMachine && isOwn(registered.getAddress()))) {
                     return true;
                 }

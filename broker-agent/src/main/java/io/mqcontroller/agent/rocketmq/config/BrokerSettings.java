@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.config;
 
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.runtime.AgentConfig;
@@ -116,7 +117,7 @@ public record BrokerSettings(
 
     /** The keys that have a meaning: RocketMQ looks for a value for each setter. */
     static Set<String> keys(List<Object> parts) {
-        Set<String> keys = new TreeSet<>(AgentConfig.OWN_KEYS);
+        Set<String> keys = new TreeSet<>(AgentKeys.ownNames());
         for (Object part : parts) {
             for (Method method : part.getClass().getMethods()) {
                 if (method.getName().matches("set.+")) {
@@ -193,7 +194,7 @@ public record BrokerSettings(
                 store.getInSyncReplicas(),
                 store.isCleanFileForciblyEnable(),
                 store.getFileReservedTime(),
-                agent.resendTruncatedMessages(),
+                agent.get(AgentKeys.RESEND_TRUNCATED),
                 checksClients(),
                 durabilityWarnings,
                 unreplicatedFeatures);

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.companion.ProxyHeader;
 import io.mqcontroller.agent.rocketmq.config.TlsFiles;
 import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
-import io.mqcontroller.agent.runtime.HostPort;
+import io.mqcontroller.agent.runtime.HostLookup;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslContext;
@@ -68,7 +68,7 @@ public final class ProxyForwarder implements Forwarder {
                 new CompletableFuture<RemotingCommand>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         Channel client = ctx.channel();
         try {
-            InetSocketAddress address = HostPort.resolve(broker).get(0);
+            InetSocketAddress address = HostLookup.resolve(broker).get(0);
             RemotingCommand copy = copyOf(request);
             client.eventLoop().execute(() -> send(client, address, copy, response));
         } catch (IOException | RejectedExecutionException e) {
@@ -81,7 +81,7 @@ public final class ProxyForwarder implements Forwarder {
     public void withdrawPolls(ChannelHandlerContext ctx, String broker) {
         Channel client = ctx.channel();
         try {
-            InetSocketAddress address = HostPort.resolve(broker).get(0);
+            InetSocketAddress address = HostLookup.resolve(broker).get(0);
             client.eventLoop()
                     .execute(() -> Optional.ofNullable(client.attr(UPSTREAM).get())
                             .filter(upstream -> upstream.leadsTo(address))

@@ -3,7 +3,7 @@ package io.mqcontroller.agent.rocketmq.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.proto.config.ClientSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ class EffectiveSettingsTest {
         Set<String> keys = BrokerSettings.keys(parts);
         assertTrue(keys.contains("maxMessageSize"));
 
-        keys.removeAll(AgentConfig.OWN_KEYS);
+        keys.removeAll(AgentKeys.ownNames());
         keys.removeAll(ClientSettings.keys());
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/internal-broker-keys.txt"))) {
             new String(in.readAllBytes(), StandardCharsets.UTF_8)

@@ -1,0 +1,30 @@
+package io.mqcontroller.proto.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects settings as they are declared, so that no list of them can be incomplete. For the initializer of one class. */
+@NullMarked
+public final class SettingTable {
+
+    private final List<Setting<?>> settings = new ArrayList<>();
+
+    public <T> Setting<T> add(
+            String name,
+            ValueType<T> type,
+            String defaultText,
+            Setting.Scope scope,
+            String doc,
+            Setting.Trait... traits) {
+        Setting<T> setting = new Setting<>(name, type, defaultText, scope, doc, Set.of(traits));
+        settings.add(setting);
+        return setting;
+    }
+
+    /** In the order of their declaration. */
+    public List<Setting<?>> all() {
+        return List.copyOf(settings);
+    }
+}

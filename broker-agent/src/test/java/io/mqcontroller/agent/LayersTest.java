@@ -2,7 +2,7 @@ package io.mqcontroller.agent;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -159,7 +159,12 @@ class LayersTest {
                 .resideInAPackage(ROOT + "store..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", "io.mqcontroller.proto.config..", ROOT + "store..")
+                .resideInAnyPackage(
+                        "java..",
+                        "org.jspecify..",
+                        "io.mqcontroller.proto.config..",
+                        "io.mqcontroller.proto.files..",
+                        ROOT + "store..")
                 .check(CLASSES);
     }
 
@@ -170,7 +175,10 @@ class LayersTest {
                 .resideInAPackage(ROOT + "rocketmq..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("com.google..", "io.mqcontroller.proto..")
-                        .and(resideOutsideOfPackage("io.mqcontroller.proto.config..")))
+                        .and(resideOutsideOfPackages(
+                                "io.mqcontroller.proto.config..",
+                                "io.mqcontroller.proto.files..",
+                                "io.mqcontroller.proto.log..")))
                 .check(CLASSES);
     }
 

@@ -1,8 +1,8 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.Identity;
-import io.mqcontroller.agent.store.FileSync;
 import io.mqcontroller.agent.store.StoreRepair;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

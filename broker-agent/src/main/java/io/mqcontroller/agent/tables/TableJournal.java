@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.tables;
 
 import io.mqcontroller.agent.store.CheckedBlocks;
-import io.mqcontroller.agent.store.FileSync;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.DataInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.truncation;
 
-import io.mqcontroller.agent.store.FileSync;
 import io.mqcontroller.proto.controller.PendingResendFile;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.Channels;

@@ -2,11 +2,11 @@ package io.mqcontroller.agent.truncation;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.agent.spi.AgentListener;
-import io.mqcontroller.agent.store.FileSync;
 import io.mqcontroller.proto.controller.SavedTailFile;
 import io.mqcontroller.proto.controller.TruncationAck;
 import io.mqcontroller.proto.controller.TruncationState;
 import io.mqcontroller.proto.controller.TruncationSummary;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

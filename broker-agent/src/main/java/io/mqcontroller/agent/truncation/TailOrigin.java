@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.truncation;
 
-import io.mqcontroller.agent.store.FileSync;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

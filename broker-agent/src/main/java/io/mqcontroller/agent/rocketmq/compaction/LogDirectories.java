@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
-import io.mqcontroller.agent.store.FileSync;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

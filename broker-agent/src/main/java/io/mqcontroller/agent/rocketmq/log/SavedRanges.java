@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
-import io.mqcontroller.agent.store.FileSync;
 import io.mqcontroller.agent.truncation.TailOrigin;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

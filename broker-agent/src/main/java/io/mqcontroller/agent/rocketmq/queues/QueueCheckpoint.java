@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.store.CheckedBlocks;
-import io.mqcontroller.agent.store.FileSync;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.DataInput;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.store.FileSync;
+import io.mqcontroller.proto.files.FileSync;
 import java.io.BufferedInputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.store;
+package io.mqcontroller.proto.files;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

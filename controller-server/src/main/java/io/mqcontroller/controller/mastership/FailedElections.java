@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.proto.log.LogLimiter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +13,7 @@ final class FailedElections {
     private static final Logger LOG = LoggerFactory.getLogger(FailedElections.class);
 
     private final ControllerObserver observer;
-    private final LogRateLimiter lines = new LogRateLimiter(20, 1_000);
+    private final LogLimiter lines = new LogLimiter(20, 1_000);
 
     FailedElections(ControllerObserver observer) {
         this.observer = observer;
@@ -26,7 +27,7 @@ final class FailedElections {
         }
         state.failedSet = failedSet;
         String why = EligibilityReport.nobodyIn(group, live);
-        if (lines.admits(nowMs)) {
+        if (lines.admits(new Object(), nowMs)) {
             LOG.warn(
                     "event=no_eligible_replica group={} reason=\"{}\" skipped={}",
                     group.key(),

@@ -5,11 +5,11 @@ import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.AccessSettings.Demand;
 import io.mqcontroller.controller.state.ClusterMetadata;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.access.Caller.Proof;
 import io.mqcontroller.server.access.FailedAuthentications.Protocol;
 import io.mqcontroller.server.access.Users.User;
 import io.mqcontroller.server.port.ClientText;
-import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.port.RemoteAddress;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AccessControl {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
-    private static final LogThrottle AUDIT_THROTTLE = new LogThrottle(1_000);
+    private static final LogLimiter AUDIT_THROTTLE = new LogLimiter(1, 1_000);
 
     /** Under which the failures of peers are throttled: they share one secret, whatever id they name. */
     private static final String MEMBERS = "(controllers)";

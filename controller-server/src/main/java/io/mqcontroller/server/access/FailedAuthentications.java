@@ -1,7 +1,7 @@
 package io.mqcontroller.server.access;
 
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.ClientText;
-import io.mqcontroller.server.port.LogThrottle;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -29,7 +29,7 @@ final class FailedAuthentications {
     /** The least recently failed first. */
     private final Map<Source, Debt> debts = new LinkedHashMap<>();
 
-    private final Map<Protocol, LogThrottle> logs = new EnumMap<>(Protocol.class);
+    private final Map<Protocol, LogLimiter> logs = new EnumMap<>(Protocol.class);
 
     /** Where an authentication failed. */
     enum Protocol {
@@ -56,7 +56,7 @@ final class FailedAuthentications {
 
     FailedAuthentications() {
         for (Protocol protocol : Protocol.values()) {
-            logs.put(protocol, new LogThrottle(1_000));
+            logs.put(protocol, new LogLimiter(1, 1_000));
         }
     }
 
@@ -68,7 +68,7 @@ final class FailedAuthentications {
 
     /** @param what failed, for the log */
     void add(Protocol protocol, Caller caller, String user, String what, long nowMs) {
-        LogThrottle log = logs.get(protocol);
+        LogLimiter log = logs.get(protocol);
         if (count(protocol, Source.of(caller, user), nowMs) && log.admits()) {
             AUDIT.warn(
                     "event=authentication_failed protocol={} remote=\"{}\" cause=\"{}\" skipped={}",

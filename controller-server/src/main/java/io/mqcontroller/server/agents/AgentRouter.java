@@ -23,6 +23,7 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.ServerHello;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.frame.SecretProof;
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.server.access.AccessControl;
 import io.mqcontroller.server.access.Caller;
@@ -36,7 +37,6 @@ import io.mqcontroller.server.operators.OperatorRequests;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ClientText;
 import io.mqcontroller.server.port.ControllerMembers;
-import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.port.PortTls;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +55,7 @@ final class AgentRouter {
     static final int PROTOCOL_VERSION = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentRouter.class);
-    private static final LogThrottle FAILURE_LOG = new LogThrottle(10_000);
+    private static final LogLimiter FAILURE_LOG = new LogLimiter(1, 10_000);
 
     private final ControllerService service;
     private final ControllerMembers members;

@@ -3,6 +3,8 @@ package io.mqcontroller.server.daemon;
 import io.mqcontroller.controller.config.AccessSettings;
 import io.mqcontroller.controller.config.ConfigLoader.Loaded;
 import io.mqcontroller.controller.config.ControllerConfig;
+import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.raft.core.RaftStatus;
 import io.mqcontroller.raft.core.RoleName;
 import io.mqcontroller.raft.transport.EventLoops;
@@ -12,11 +14,9 @@ import io.mqcontroller.server.access.AccessObserver;
 import io.mqcontroller.server.access.Enforcement;
 import io.mqcontroller.server.access.Users;
 import io.mqcontroller.server.http.HealthCheck;
-import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.server.remoting.BrokerAccess;
 import io.mqcontroller.server.remoting.BrokerRoutes;
 import io.mqcontroller.server.tls.ControllerTls;
-import io.mqcontroller.wire.Folders;
 import io.mqcontroller.wire.client.Login;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class DaemonSecurity {
     private final BrokerRoutes routes = new BrokerRoutes();
     private final ControllerConfig config;
     private final Path marker;
-    private final LogThrottle markLog = new LogThrottle(60_000);
+    private final LogLimiter markLog = new LogLimiter(1, 60_000);
     private final Executor mayBlock;
     private volatile Users users;
     private volatile Optional<String> problemWithUsers = Optional.empty();
@@ -207,7 +207,7 @@ final class DaemonSecurity {
                 Files.deleteIfExists(marker);
             }
             // Only the name of the file counts.
-            Folders.sync(config.store());
+            FileSync.sync(config.store());
             marked = inForce;
         } catch (IOException e) {
             if (markLog.admits()) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.port;
 
 import io.mqcontroller.proto.frame.Admitted;
+import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -28,7 +29,7 @@ public final class ConnectionBudget {
     private static final long MAX_BYTES = 32L << 20;
 
     private final long limitBytes;
-    private final LogThrottle log = new LogThrottle(10_000);
+    private final LogLimiter log = new LogLimiter(1, 10_000);
     /** The oldest first. */
     private final Map<Channel, Long> charged = new LinkedHashMap<>();
 

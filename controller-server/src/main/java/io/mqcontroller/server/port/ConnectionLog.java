@@ -1,5 +1,6 @@
 package io.mqcontroller.server.port;
 
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.wire.CloseReason;
 import io.netty.channel.Channel;
 import org.slf4j.Logger;
@@ -12,8 +13,8 @@ public final class ConnectionLog {
 
     private final String cutEvent;
     private final String failedEvent;
-    private final LogThrottle cuts = new LogThrottle(INTERVAL_MS);
-    private final LogThrottle failures = new LogThrottle(INTERVAL_MS);
+    private final LogLimiter cuts = new LogLimiter(1, INTERVAL_MS);
+    private final LogLimiter failures = new LogLimiter(1, INTERVAL_MS);
 
     /**
      * @param cutEvent name in the log of a connection that this side closed

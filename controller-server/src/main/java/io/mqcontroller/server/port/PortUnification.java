@@ -1,5 +1,6 @@
 package io.mqcontroller.server.port;
 
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.RpcObserver.Protocol;
 import io.mqcontroller.server.port.RpcObserver.Turned;
 import io.netty.buffer.ByteBuf;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +26,7 @@ import org.slf4j.LoggerFactory;
 final class PortUnification extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(PortUnification.class);
     /** By the hash of the cause, so that one that comes all the time does not hide the others. */
-    private static final List<LogThrottle> TURNED_AWAY_LOGS =
-            Stream.generate(() -> new LogThrottle(10_000)).limit(16).toList();
+    private static final LogLimiter TURNED_AWAY_LOG = new LogLimiter(16, 10_000);
 
     private final Protocols protocols;
     private final RpcSettings settings;
@@ -248,14 +247,13 @@ final class PortUnification extends ByteToMessageDecoder {
     private void decide(Turned reason, String detail, ChannelHandlerContext ctx) {
         decided = true;
         observer.onTurnedAway(reason, detail);
-        LogThrottle throttle = TURNED_AWAY_LOGS.get(Math.floorMod(detail.hashCode(), TURNED_AWAY_LOGS.size()));
-        if (throttle.admits()) {
+        if (TURNED_AWAY_LOG.admits(detail)) {
             LOG.warn(
                     "event=connection_turned_away remote={} reason={} detail=\"{}\" skipped={}",
                     ctx.channel().remoteAddress(),
                     reason,
                     detail,
-                    throttle.takeSkipped());
+                    TURNED_AWAY_LOG.takeSkipped());
         }
     }
 }

@@ -12,9 +12,9 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.history.OperatorActions;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.proto.log.LogLimiter;
 import io.mqcontroller.server.port.BadRequestException;
 import io.mqcontroller.server.port.ControllerMembers;
-import io.mqcontroller.server.port.LogThrottle;
 import io.mqcontroller.wire.remoting.Answer;
 import io.mqcontroller.wire.remoting.IncomingFrame;
 import io.mqcontroller.wire.remoting.ResponseCode;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /** Routes each request to the controller by its code, and turns the reply into an answer with RocketMQ's response code. */
 final class RequestCodeRouter {
     private static final Logger LOG = LoggerFactory.getLogger(RequestCodeRouter.class);
-    private static final LogThrottle FAILURE_LOG = new LogThrottle(10_000);
+    private static final LogLimiter FAILURE_LOG = new LogLimiter(1, 10_000);
 
     private final ControllerService service;
     private final ControllerMembers members;

@@ -1,11 +1,7 @@
 package io.mqcontroller.raft.transport;
 
+import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.channel.Channel;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,23 +10,12 @@ import org.slf4j.LoggerFactory;
  * reasons, so there are only so many lines a minute, whatever they try. Any thread.
  */
 final class RefusalLog {
-    static final int MAX_REASONS = 16;
+    private static final int MAX_REASONS = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
-    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_SAID_CHARS = 128;
 
-    private final LongSupplier nanoTime;
-    /** When each reason was logged, oldest first. */
-    private final Map<String, Long> logged = new LinkedHashMap<>();
-
-    RefusalLog() {
-        this(System::nanoTime);
-    }
-
-    RefusalLog(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-    }
+    private final LogLimiter limiter = new LogLimiter(MAX_REASONS, 60_000);
 
     /** Text from another node, made fit for a line of the log. */
     static String said(String text) {
@@ -39,23 +24,8 @@ final class RefusalLog {
     }
 
     void log(Channel channel, String reason) {
-        if (admits(reason)) {
+        if (limiter.admits(reason)) {
             LOG.warn("event=peer_refused remote={} reason=\"{}\"", channel.remoteAddress(), reason);
         }
-    }
-
-    synchronized boolean admits(String reason) {
-        long now = nanoTime.getAsLong();
-        for (Iterator<Long> times = logged.values().iterator(); times.hasNext(); ) {
-            if (now - times.next() < REPEAT_NANOS) {
-                break;
-            }
-            times.remove();
-        }
-        if (logged.size() >= MAX_REASONS || logged.containsKey(reason)) {
-            return false;
-        }
-        logged.put(reason, now);
-        return true;
     }
 }

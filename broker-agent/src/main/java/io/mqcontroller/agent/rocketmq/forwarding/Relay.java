@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Comparator;
@@ -75,8 +76,8 @@ final class Relay {
     /** Whether a send has waited in vain. Until a master takes one, others get one attempt, so that producers try other groups. */
     private boolean outage;
 
-    /** Whether a failure was logged since the last role change. A master that hangs fails thousands of sends. */
-    private boolean warned;
+    /** A master that hangs fails thousands of sends. */
+    private final LogLimiter failureLog = new LogLimiter(1, 60_000);
 
     private record Entry(
             long number,
@@ -139,7 +140,7 @@ final class Relay {
     void onRoleChange() {
         thread.execute(() -> {
             outage = false;
-            warned = false;
+
             masters.doubt();
             if (!inFlight.isEmpty()) {
                 masters.current().ifPresent(master -> endPollsIf(sentTo -> !sentTo.equals(master)));
@@ -252,8 +253,7 @@ final class Relay {
             return;
         }
         masters.doubt();
-        if (!warned) {
-            warned = true;
+        if (failureLog.admits()) {
             LOG.warn(
                     "agent: a message could not be forwarded to {}, and more may follow: {}",
                     master,

@@ -1,0 +1,5 @@
+/** Keeps repeated events from flooding a log. Imports the JDK alone. */
+@NullMarked
+package io.mqcontroller.proto.log;
+
+import org.jspecify.annotations.NullMarked;

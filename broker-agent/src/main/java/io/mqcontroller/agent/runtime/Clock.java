@@ -6,6 +6,11 @@ public final class Clock {
 
     private final long originNanos = System.nanoTime();
 
+    /** The monotonic clock in milliseconds. Only the difference between two values has a meaning. */
+    public static long monotonicMs() {
+        return System.nanoTime() / NANOS_PER_MS;
+    }
+
     /** Milliseconds since that moment of {@link System#nanoTime()}. */
     public static long msSince(long nanos) {
         return (System.nanoTime() - nanos) / NANOS_PER_MS;

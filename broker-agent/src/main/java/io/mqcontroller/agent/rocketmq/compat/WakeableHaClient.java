@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,9 @@ public abstract class WakeableHaClient extends AutoSwitchHAClient {
     private final Object connectLock = new Object();
     /** The client's thread while it is in {@link #interruptibly}; null otherwise. */
     private Thread connecting;
+
+    /** RocketMQ keeps this time by the wall clock, which can jump. */
+    private volatile long lastReadMs = Clock.monotonicMs();
 
     /** Opens a connection, and touches no file: an interrupt would close it. */
     @FunctionalInterface
@@ -100,5 +104,14 @@ public abstract class WakeableHaClient extends AutoSwitchHAClient {
         } catch (InterruptedException e) {
             // As in RocketMQ, an interrupt only ends the sleep: the flag would close the next file that is touched.
         }
+    }
+
+    protected final void onBytesRead() {
+        lastReadMs = Clock.monotonicMs();
+    }
+
+    /** When the master last sent something, by {@link Clock#monotonicMs}. */
+    public final long lastReadMs() {
+        return lastReadMs;
     }
 }

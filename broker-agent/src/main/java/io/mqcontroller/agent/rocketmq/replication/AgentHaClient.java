@@ -106,6 +106,9 @@ class AgentHaClient extends WakeableHaClient {
         super.init();
         pace = new JoinPace();
         StoreInternals.afterEachRead(this, (read, bytes) -> {
+            if (bytes > 0) {
+                onBytesRead();
+            }
             synced.ifPresent(confirmations -> confirmations.afterRead(bytes));
             if (store.isShutdown()) {
                 // It drops appends from now on, and the master's sends would wait for as long as it stays connected.

@@ -9,12 +9,12 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import io.mqcontroller.agent.truncation.TailOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class SlaveLogPreparation {
     private static final long WAIT_MS = 50;
 
     /** A broker that starts takes less between opening its port for replication and that for clients. */
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final long SILENCE_MS = 10_000;
 
     private final DefaultMessageStore store;
     private final EpochFileCache epochs;
@@ -63,7 +63,7 @@ public final class SlaveLogPreparation {
     /** The last question got no answer at all. */
     private boolean unanswered;
     /** Since when the master replicates without answering. */
-    private Optional<Instant> silentSince = Optional.empty();
+    private Optional<Long> silentSinceMs = Optional.empty();
 
     /** What was saved last and is not truncated yet: a truncation that fails is repeated, but not the copy. */
     private Optional<ByteRange> savedTail = Optional.empty();
@@ -115,7 +115,7 @@ public final class SlaveLogPreparation {
         try {
             Optional<Plan> plan = planning.get(WAIT_MS, TimeUnit.MILLISECONDS);
             planning = null;
-            silentSince = Optional.empty();
+            silentSinceMs = Optional.empty();
             if (plan.isEmpty() || plan.get().logEnd() != log.end()) {
                 return false;
             }
@@ -153,12 +153,12 @@ public final class SlaveLogPreparation {
         }
         unanswered = false;
         if (!replicates.getAsBoolean()) {
-            silentSince = Optional.empty();
+            silentSinceMs = Optional.empty();
             return false;
         }
-        Instant now = Instant.now();
-        silentSince = silentSince.or(() -> Optional.of(now));
-        boolean silentForLong = silentSince.get().plus(SILENCE).isBefore(now);
+        long nowMs = Clock.monotonicMs();
+        silentSinceMs = silentSinceMs.or(() -> Optional.of(nowMs));
+        boolean silentForLong = nowMs - silentSinceMs.get() > SILENCE_MS;
         boolean byEpochs = silentForLong && !holdsOldMessages();
         if (byEpochs) {
             onAligned(master);
@@ -187,7 +187,7 @@ public final class SlaveLogPreparation {
 
     private void plan(String masterAddress) {
         if (!masterAddress.equals(master)) {
-            silentSince = Optional.empty();
+            silentSinceMs = Optional.empty();
         }
         if (planning != null) {
             planning.cancel(true);

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -45,9 +46,9 @@ record MasterClient(BrokerController broker, String address) {
         return transfer().isPresent();
     }
 
-    /** When the master last sent something of its commit log, or a heartbeat; 0 without a connection. */
-    long replicatedAtWallMs() {
-        return transfer().map(HAClient::getLastReadTimestamp).orElse(0L);
+    /** When the master last sent something of its commit log, or a heartbeat; empty without a connection. */
+    Optional<Long> replicatedAtMs() {
+        return transfer().map(client -> ((WakeableHaClient) client).lastReadMs());
     }
 
     private Optional<HAClient> transfer() {

@@ -93,10 +93,10 @@ final class MetadataSync implements OffsetFollower.OtherTables {
 
     /** Whether the master has metadata that would be missed here. */
     boolean isBehind() {
-        long replicatedAtWallMs = master.replicatedAtWallMs();
+        Optional<Long> replicatedAtMs = master.replicatedAtMs();
         return !complete()
                 || topicRefresh.hasMissed()
-                || failures().anyMatch(table -> table.isOutdated(replicatedAtWallMs));
+                || failures().anyMatch(table -> table.isOutdated(replicatedAtMs));
     }
 
     Optional<SyncFailures.Cause> failure() {

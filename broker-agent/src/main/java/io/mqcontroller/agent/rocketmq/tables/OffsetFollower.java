@@ -4,6 +4,7 @@ import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.tables.ChangesReply;
 import io.mqcontroller.agent.tables.ChangesRequest;
 import io.mqcontroller.agent.tables.OffsetChanges;
@@ -100,7 +101,7 @@ final class OffsetFollower {
         this.offsets = offsets;
         this.progress = progress;
         this.others = others;
-        failures = new SyncFailures(master.address(), System.currentTimeMillis());
+        failures = new SyncFailures(master.address(), Clock.monotonicMs());
         barrier = new LogBarrier(master::logEnd, this::copiedEnd, ASK_PERIOD_MS);
         loop = new FollowerLoop(
                 "mqagent-copy-offsets",
@@ -226,7 +227,7 @@ final class OffsetFollower {
             takeOffsets.run();
             takeThisProgress.run();
             offsetsAsOf = asOf;
-            failures.onSuccess(System.currentTimeMillis() + (hasAgent ? 0 : Math.max(0, fetchThrottle.dueInMs())));
+            failures.onSuccess(Clock.monotonicMs() + (hasAgent ? 0 : Math.max(0, fetchThrottle.dueInMs())));
         }));
     }
 

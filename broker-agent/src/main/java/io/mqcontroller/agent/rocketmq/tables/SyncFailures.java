@@ -12,7 +12,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
  * Judges a slave's copy of one table by the age of its last success, and names the cause of a failure. The slave of a dead master must
- * stay fit, so the age counts only up to the master's last sign of life on the replication connection. For any thread.
+ * stay fit, so the age counts only up to the master's last sign of life on the replication connection. Times are monotonic. For any thread.
  */
 final class SyncFailures {
     /** A master that stops gracefully closes its ports within this time of each other. */
@@ -23,20 +23,20 @@ final class SyncFailures {
 
     private final String master;
     private Optional<Cause> cause = Optional.empty();
-    private long currentAtWallMs;
+    private long currentAtMs;
     private boolean outdated;
 
     /** @param needsOperator whether a setting or the network is at fault, which also explains other symptoms */
     record Cause(String text, boolean needsOperator) {}
 
-    SyncFailures(String master, long nowWallMs) {
-        currentAtWallMs = nowWallMs;
+    SyncFailures(String master, long nowMs) {
+        currentAtMs = nowMs;
         this.master = master;
     }
 
-    /** @param nextDueWallMs now, or the end of a planned pause */
-    synchronized void onSuccess(long nextDueWallMs) {
-        currentAtWallMs = nextDueWallMs;
+    /** @param nextDueMs now, or the end of a planned pause */
+    synchronized void onSuccess(long nextDueMs) {
+        currentAtMs = nextDueMs;
         cause = Optional.empty();
         outdated = false;
     }
@@ -50,9 +50,9 @@ final class SyncFailures {
         return cause;
     }
 
-    /** @param replicatedAtWallMs when the master last sent something of its commit log, or a heartbeat */
-    synchronized boolean isOutdated(long replicatedAtWallMs) {
-        outdated |= replicatedAtWallMs - currentAtWallMs > OUTDATED_AFTER_MS;
+    /** @param replicatedAtMs when the master last sent something of its commit log, or a heartbeat */
+    synchronized boolean isOutdated(Optional<Long> replicatedAtMs) {
+        outdated |= replicatedAtMs.isPresent() && replicatedAtMs.get() - currentAtMs > OUTDATED_AFTER_MS;
         return outdated;
     }
 

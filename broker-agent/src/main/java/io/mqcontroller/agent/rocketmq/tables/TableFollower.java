@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.peers.JoinPace;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.tables.EntryProtocol;
 import io.mqcontroller.agent.tables.RoleTerm;
 import io.mqcontroller.agent.tables.Table;
@@ -55,7 +56,7 @@ final class TableFollower {
         this.master = master;
         this.followed = followed;
         cursor = new TableCursor(replica, term);
-        failures = new SyncFailures(master.address(), System.currentTimeMillis());
+        failures = new SyncFailures(master.address(), Clock.monotonicMs());
         String name = replica.table().name();
         loop = new FollowerLoop(
                 "mqagent-copy-" + name, "the replication of " + name + " from " + master.address(), RETRY_MS);
@@ -144,7 +145,7 @@ final class TableFollower {
         long pauseMs = WHOLE_TABLE_PERIOD_MS;
         if (copiesWhole) {
             if (!copies.run(!served.isEmpty(), this::copyWhole)) {
-                failures.onSuccess(System.currentTimeMillis() + copies.dueInMs());
+                failures.onSuccess(Clock.monotonicMs() + copies.dueInMs());
                 return copies.dueInMs();
             }
         } else if (knownToMaster) {
@@ -158,7 +159,7 @@ final class TableFollower {
         } else if (replica.table().storage() == Table.Storage.MEMORY) {
             copyWhole();
         }
-        failures.onSuccess(System.currentTimeMillis() + pauseMs);
+        failures.onSuccess(Clock.monotonicMs() + pauseMs);
         currentUntil = logEnd;
         complete = true;
         served.forEach(done -> done.complete(null));

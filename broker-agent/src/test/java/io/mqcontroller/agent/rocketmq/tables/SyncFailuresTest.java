@@ -40,23 +40,23 @@ class SyncFailuresTest {
     @Test
     void aDeadMasterDoesNotOutdateTheMetadata() {
         failures.onFailure(unreachable);
-        assertFalse(failures.isOutdated(900));
+        assertFalse(failures.isOutdated(Optional.of(900L)));
     }
 
     @Test
     void aCopyThatNeitherEndsNorFailsOutdatesTheMetadata() {
-        assertFalse(failures.isOutdated(5_000));
-        assertTrue(failures.isOutdated(19_000));
+        assertFalse(failures.isOutdated(Optional.of(5_000L)));
+        assertTrue(failures.isOutdated(Optional.of(19_000L)));
     }
 
     @Test
     void aMasterThatGoesOnReplicatingOutdatesTheMetadataAlsoAfterItsDeath() {
         failures.onFailure(unreachable);
-        assertTrue(failures.isOutdated(19_000));
-        assertTrue(failures.isOutdated(0));
+        assertTrue(failures.isOutdated(Optional.of(19_000L)));
+        assertTrue(failures.isOutdated(Optional.empty()));
 
         failures.onSuccess(30_000);
-        assertFalse(failures.isOutdated(30_000));
+        assertFalse(failures.isOutdated(Optional.of(30_000L)));
         assertEquals(Optional.empty(), failures.cause());
     }
 }

@@ -1,14 +1,11 @@
 package io.mqcontroller.controller.config;
 
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,20 +46,6 @@ record ChangesFile(Path path) {
         new TreeMap<>(changes)
                 .forEach((name, value) ->
                         text.append(name).append('=').append(value).append('\n'));
-        Files.createDirectories(path.getParent());
-        Path next = path.resolveSibling(path.getFileName() + ".next");
-        try (FileChannel channel = FileChannel.open(
-                next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text.toString());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel folder = FileChannel.open(path.getParent(), StandardOpenOption.READ)) {
-            // A rename is durable only when the folder is synced.
-            folder.force(true);
-        }
+        FileSync.replace(path, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.client;
 
 import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -147,8 +147,7 @@ public final class Contexts {
             Path absolute = file.toAbsolutePath();
             Files.createDirectories(absolute.getParent());
             Path draft = Files.createTempFile(absolute.getParent(), "contexts", ".new");
-            Files.writeString(draft, text);
-            Files.move(draft, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            FileSync.publish(Files.writeString(draft, text), absolute);
         } catch (IOException e) {
             throw new CallException(ExitCode.FAILED, "cannot write the contexts file " + file + ": " + e);
         }

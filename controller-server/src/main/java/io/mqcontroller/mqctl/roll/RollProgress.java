@@ -1,18 +1,18 @@
 package io.mqcontroller.mqctl.roll;
 
 import io.mqcontroller.mqctl.client.OnInterrupt;
+import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
@@ -104,12 +104,10 @@ final class RollProgress {
 
     private void save(RollTarget target, String state) throws CallException {
         states.setProperty(target.name(), state);
-        Path draft = Path.of(file + ".new");
+        StringWriter text = new StringWriter();
         try {
-            try (Writer writer = Files.newBufferedWriter(draft, StandardCharsets.UTF_8)) {
-                states.store(writer, "Progress of mqctl roll");
-            }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            states.store(text, "Progress of mqctl roll");
+            FileSync.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw failure(file, e);
         }

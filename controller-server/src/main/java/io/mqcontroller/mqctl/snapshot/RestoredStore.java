@@ -4,6 +4,7 @@ import io.mqcontroller.controller.config.ControllerConfig;
 import io.mqcontroller.controller.decide.RestoreMetadata;
 import io.mqcontroller.controller.replication.ReplicatedState;
 import io.mqcontroller.controller.replication.SnapshotCodec;
+import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.raft.core.Bytes;
 import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.HardState;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.HexFormat;
@@ -69,8 +69,7 @@ public final class RestoredStore {
         Files.createDirectories(config.store());
         write(unfinished, new StoreOwner(config.raftCluster(), config.self()), snapshot);
         giveToOwnerOf(outermostNew.getParent(), outermostNew);
-        Files.move(unfinished, store, StandardCopyOption.ATOMIC_MOVE);
-        Folders.sync(config.store());
+        FileSync.publish(unfinished, store);
     }
 
     /** It is root who restores, and mostly another user whom the folder belongs to and who runs the controller. */

@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.snapshot;
 
 import com.google.protobuf.ByteString;
+import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.proto.snapshot.ClusterSnapshotHeader;
-import io.mqcontroller.wire.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -10,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -48,10 +47,8 @@ public final class SnapshotWriter implements AutoCloseable {
     /** Durable, and under its name, on return. */
     public synchronized void finish() throws IOException {
         Channels.newOutputStream(channel).write(digest.digest());
-        channel.force(true);
         channel.close();
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        Folders.sync(file.toAbsolutePath().getParent());
+        FileSync.publish(unfinished, file);
         finished = true;
     }
 

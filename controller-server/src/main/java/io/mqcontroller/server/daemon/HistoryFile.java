@@ -2,12 +2,11 @@ package io.mqcontroller.server.daemon;
 
 import io.mqcontroller.controller.history.EventHistory;
 import io.mqcontroller.proto.controller.SavedHistory;
+import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.server.messages.EventAnswers;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -76,13 +75,7 @@ final class HistoryFile implements AutoCloseable {
             SavedHistory.Builder saved =
                     SavedHistory.newBuilder().setFormat(FORMAT).setStore(storeNumber.getAsLong());
             history.all().forEach(seen -> saved.addEvents(EventAnswers.of(seen)));
-            Path next = file.resolveSibling("history.tmp");
-            try (FileOutputStream out = new FileOutputStream(next.toFile())) {
-                out.write(saved.build().toByteArray());
-                // Before the rename: a power cut must not replace the old history with an empty file.
-                out.getFD().sync();
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            FileSync.replace(file, saved.build().toByteArray());
             savedRevision = revision;
             failing = false;
         } catch (IOException | RuntimeException e) {

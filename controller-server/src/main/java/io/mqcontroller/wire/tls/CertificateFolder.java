@@ -5,6 +5,7 @@ import io.mqcontroller.proto.config.CertificateNames;
 import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.proto.config.GroupLimit;
 import io.mqcontroller.proto.config.RoleUri;
+import io.mqcontroller.proto.files.FileSync;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -319,7 +319,7 @@ public final class CertificateFolder {
             return;
         }
         changed.add(file);
-        Path next = file.resolveSibling(file.getFileName() + ".next");
+        Path next = FileSync.draftOf(file);
         Files.deleteIfExists(next);
         Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
         Files.writeString(next, text);
@@ -331,6 +331,6 @@ public final class CertificateFolder {
             view.setPermissions(before.permissions());
             view.setOwner(before.owner());
         }
-        Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        FileSync.publish(next, file);
     }
 }

@@ -1,7 +1,7 @@
 package io.mqcontroller.proto.config;
 
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,13 +78,13 @@ public record StoreSetAside(StoreFiles store) {
     /** Durable on return. The store may be open. */
     public void request(Path directory) throws IOException {
         Files.write(markerOf(directory), new byte[0]);
-        sync(store.root());
+        FileSync.sync(store.root());
     }
 
     /** Removes the request. Durable on return. */
     public void withdraw(Path directory) throws IOException {
         Files.deleteIfExists(markerOf(directory));
-        sync(store.root());
+        FileSync.sync(store.root());
     }
 
     /** Carries out a requested move, and returns its directory. The store must be closed. Files that no broker wrote stay. */
@@ -136,8 +136,8 @@ public record StoreSetAside(StoreFiles store) {
             for (Path file : files) {
                 Files.move(file, to.resolve(name(file)));
             }
-            sync(to);
-            sync(from);
+            FileSync.sync(to);
+            FileSync.sync(from);
         }
     }
 
@@ -147,11 +147,5 @@ public record StoreSetAside(StoreFiles store) {
 
     private static String name(Path file) {
         return String.valueOf(file.getFileName());
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
     }
 }

@@ -1,15 +1,14 @@
 package io.mqcontroller.raft.log;
 
+import io.mqcontroller.proto.files.FileSync;
 import io.mqcontroller.raft.core.Effect;
 import io.mqcontroller.raft.core.HardState;
 import io.mqcontroller.raft.core.RecoveredState;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -46,7 +45,7 @@ final class StoreReplacement {
     void remember(RocksLogStore store) throws IOException {
         String number = store.incarnation() + "\n";
         if (!Files.exists(incarnation) || !Files.readString(incarnation).equals(number)) {
-            writeDurably(incarnation, number);
+            FileSync.replace(incarnation, (number).getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -66,22 +65,8 @@ final class StoreReplacement {
         String name = directory.getFileName() + ".damaged-" + TIME.format(Instant.now());
         // Another number for each loss: the leader must not take the confirmation of an older one for this one's.
         long recoveryId = new SecureRandom().nextLong() | 1;
-        writeDurably(marker, recoveryId + "\n" + name + "\n" + why + "\n");
+        FileSync.replace(marker, (recoveryId + "\n" + name + "\n" + why + "\n").getBytes(StandardCharsets.UTF_8));
         return directory.resolveSibling(name);
-    }
-
-    private void writeDurably(Path to, String content) throws IOException {
-        Path unfinished = to.resolveSibling(to.getFileName() + ".unfinished");
-        try (FileChannel file = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            file.write(StandardCharsets.UTF_8.encode(content));
-            file.force(true);
-        }
-        Files.move(unfinished, to, StandardCopyOption.ATOMIC_MOVE);
-        syncParent();
     }
 
     /** Brings to its end what {@link #begin} began, in this life of the process or an earlier one. */
@@ -100,7 +85,7 @@ final class StoreReplacement {
             throw failed;
         }
         Files.delete(marker);
-        syncParent();
+        FileSync.sync(directory.getParent());
         return store;
     }
 
@@ -125,7 +110,7 @@ final class StoreReplacement {
 
     private void moveTo(Path aside) throws IOException {
         Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);
-        syncParent();
+        FileSync.sync(directory.getParent());
     }
 
     private static void saySo(RocksLogStore store, long recoveryId) throws IOException {
@@ -135,11 +120,5 @@ final class StoreReplacement {
         }
         HardState lost = HardState.afterLoss(recoveryId);
         store.write(List.of(new Effect.Persist(1, Optional.of(lost), OptionalLong.empty(), List.of())));
-    }
-
-    private void syncParent() throws IOException {
-        try (FileChannel parent = FileChannel.open(directory.getParent(), StandardOpenOption.READ)) {
-            parent.force(true);
-        }
     }
 }

@@ -1,9 +1,10 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
+import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Remembers, in a file, how far the comparison has come in its pass over the log: a pass over a large log takes days,
@@ -32,9 +33,7 @@ final class ComparisonCheckpoint {
         if (position / fileSize == written / fileSize) {
             return false;
         }
-        Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.writeString(fresh, Long.toString(position));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        FileSync.replace(file, Long.toString(position).getBytes(StandardCharsets.UTF_8));
         written = position;
         return true;
     }

@@ -7,7 +7,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -59,7 +58,7 @@ final class QueueRebuild {
             Path draft = plan.resolveSibling(PLAN + ".draft");
             RebuildPlan.writeFromLog(
                     store, draft, ids.stream().collect(Collectors.toMap(id -> id, id -> new RebuildPlan.Replay(0, 0))));
-            Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
+            FileSync.publish(draft, plan);
         }
     }
 
@@ -75,8 +74,7 @@ final class QueueRebuild {
 
     void run(Path draft) throws IOException {
         finish();
-        Files.move(draft, plan, StandardCopyOption.ATOMIC_MOVE);
-        FileSync.sync(plan.getParent());
+        FileSync.publish(draft, plan);
         finish();
     }
 

@@ -1,9 +1,10 @@
 import { acceptsWrites, hostOf, liveMembers } from './model.js';
 
-/** Whether the group would accept writes with only these members, by the leader's assessment of each. */
+/** Whether the group would accept writes with only these members, by the leader's assessment of each. The rule is that of Survivors.java. */
 function continuesWith(group, left) {
   const master = left.find((replica) => replica.id === group.master);
-  return (master ? [master] : left).some((replica) => !replica.noFailover && left.length >= (replica.minInSyncReplicas ?? 1));
+  const next = master ? [master] : left.filter((replica) => !replica.noFailover);
+  return next.length > 0 && next.every((replica) => left.length >= (replica.minInSyncReplicas ?? 1));
 }
 
 /** Counts for each place the groups that would accept no writes without it. */

@@ -9,6 +9,7 @@ import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Replica;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -68,13 +69,14 @@ public record GroupAssessment(
                 : Optional.empty();
     }
 
-    /** Whether the group accepts writes without this replica: now, or after the election that its loss causes. */
-    public boolean acceptsWritesWithout(BrokerId absent) {
-        List<BrokerId> rest = those(id -> !id.equals(absent) && isLiveMember(id));
-        if (live.isMasterAlive(group) && !group.isMaster(absent)) {
-            return acceptsWrites() && rest.size() >= copies().required();
-        }
-        return !paused && rest.stream().anyMatch(id -> canTakeOver(id) && rest.size() >= minInSyncReplicas(id));
+    /** What would be left if these replicas were lost now. */
+    public Survivors without(Collection<BrokerId> absent) {
+        return new Survivors(those(id -> isLiveMember(id) && !absent.contains(id)).stream()
+                .map(id -> new Survivors.Member(
+                        group.isMaster(id),
+                        group.isMaster(id) ? acceptsWrites() : !paused && canTakeOver(id),
+                        minInSyncReplicas(id)))
+                .toList());
     }
 
     private Finding withoutMaster() {
@@ -150,15 +152,13 @@ public record GroupAssessment(
     }
 
     private Optional<Finding> whyNoFailover() {
-        List<BrokerId> able = slaves(this::canTakeOver);
-        if (able.isEmpty()) {
+        if (slaves(this::canTakeOver).isEmpty()) {
             List<BrokerId> all = slaves(id -> true);
             return Optional.of(new Finding(all.isEmpty() ? Reason.ONE_REPLICA : Reason.NO_OTHER_IN_SYNC, all));
         }
-        int survivors = slaves(this::isLiveMember).size();
-        return able.stream().anyMatch(id -> survivors < minInSyncReplicas(id))
-                ? Optional.of(new Finding(Reason.TOO_FEW_AFTER_FAILOVER, slaves(id -> !isLiveMember(id))))
-                : Optional.empty();
+        return without(group.master().stream().toList()).hasMinimum()
+                ? Optional.empty()
+                : Optional.of(new Finding(Reason.TOO_FEW_AFTER_FAILOVER, slaves(id -> !isLiveMember(id))));
     }
 
     /** Whether the replica could replace a failed master, and would give consumers the same messages. */

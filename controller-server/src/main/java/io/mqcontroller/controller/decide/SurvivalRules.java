@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 /** Derives what a group would survive from its brokers' settings and its current state. See {@code docs/guarantees.md}. */
 public final class SurvivalRules {
+    private final GroupAssessment assessment;
     private final BrokerGroup group;
     private final LivenessView live;
     private final Function<BrokerId, Optional<Durability>> settings;
@@ -37,6 +38,7 @@ public final class SurvivalRules {
             Function<BrokerId, Optional<Durability>> settings,
             SortedMap<BrokerId, String> zones,
             Optional<Obstacle> ofControllers) {
+        this.assessment = assessment;
         group = assessment.group();
         live = assessment.live();
         this.settings = settings;
@@ -113,7 +115,10 @@ public final class SurvivalRules {
             if (minimum.get() <= largestZoneOf(all)) {
                 found.add(Obstacle.MINIMUM_IN_ONE_ZONE);
             }
-            if (minimum.get() > inSync.size() - largestZoneOf(inSync)) {
+            List<BrokerId> itsZone = all.stream()
+                    .filter(other -> zones.get(other).equals(zones.get(id)))
+                    .toList();
+            if (!assessment.without(itsZone).hasMinimum()) {
                 found.add(Obstacle.MINIMUM_NEEDS_ZONE);
             }
         }

@@ -13,6 +13,7 @@ import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Fitness;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.ReplicaReport;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,10 +56,11 @@ public final class GroupAssessor {
     }
 
     public AssessedView viewOf(BrokerGroup group) {
+        GroupAssessment assessment = assess(group);
         return new AssessedView(
                 RoleViews.of(group, liveness),
                 group.replicas().keySet().stream()
-                        .filter(assess(group)::acceptsWritesWithout)
+                        .filter(id -> assessment.without(List.of(id)).acceptsWrites())
                         .toList());
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.controller.decide.Survivors;
 import io.mqcontroller.mqctl.group.truncated.Loss;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Renders broker groups as tables, lines and fields. */
@@ -78,6 +80,15 @@ public final class GroupReports {
 
     public static Optional<ReplicaDetails> masterOf(GroupDetails group) {
         return Groups.findReplica(group, group.getMaster());
+    }
+
+    /** The group with only these replicas, any of which may be its master by then. */
+    public static Survivors withOnly(GroupDetails group, Predicate<ReplicaDetails> remaining) {
+        return new Survivors(group.getReplicasList().stream()
+                .filter(remaining)
+                .map(replica -> new Survivors.Member(
+                        false, true, replica.getDurability().getMinInSyncReplicas()))
+                .toList());
     }
 
     /** Said instead of a list of none. */

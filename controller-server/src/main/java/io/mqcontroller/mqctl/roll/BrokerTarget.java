@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.roll;
 
+import io.mqcontroller.controller.decide.Survivors;
 import io.mqcontroller.mqctl.group.Events;
 import io.mqcontroller.mqctl.group.GroupCheck;
 import io.mqcontroller.mqctl.group.GroupReports;
@@ -126,22 +127,20 @@ final class BrokerTarget implements RollTarget {
         return planned.stream()
                 .map(Replica::group)
                 .distinct()
-                .filter(group -> remaining(group) < required(group))
+                .filter(group -> !others(group).hasMinimum())
                 .map(group -> Groups.name(group.getGroup()) + " would reject writes: it needs "
-                        + Plural.count(required(group), "in-sync replica") + ", and would have " + remaining(group))
+                        + Plural.count(others(group).required(), "in-sync replica") + ", and would have "
+                        + remaining(group))
                 .toList();
     }
 
-    private long remaining(GroupDetails group) {
-        return group.getReplicasList().stream()
-                .filter(replica -> !replica.getLearner() && !includes(group, replica))
-                .count();
+    /** Counts replicas that are down as well, because the roll waits for them before this step. */
+    private Survivors others(GroupDetails group) {
+        return GroupReports.withOnly(group, replica -> !replica.getLearner() && !includes(group, replica));
     }
 
-    private static int required(GroupDetails group) {
-        return group.getReplicasList().stream()
-                .mapToInt(replica -> replica.getDurability().getMinInSyncReplicas())
-                .reduce(1, Math::max);
+    private int remaining(GroupDetails group) {
+        return others(group).members().size();
     }
 
     private boolean includes(GroupDetails group, ReplicaDetails replica) {
@@ -176,7 +175,7 @@ final class BrokerTarget implements RollTarget {
     /** A group whose downtime was allowed rejects writes while this target is down, which must not stop a resumed roll. */
     private Stream<String> troublesOfOthers(GroupDetails group) {
         Predicate<ReplicaDetails> others = replica -> !includes(group, replica);
-        if (remaining(group) < required(group)
+        if (!others(group).hasMinimum()
                 && group.getAssessment().getProblemsList().contains("TOO_FEW_IN_SYNC")) {
             return GroupCheck.DEFAULT.troublesOfReplicas(group, others).stream()
                     .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);

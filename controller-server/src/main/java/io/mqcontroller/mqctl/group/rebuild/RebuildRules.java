@@ -26,10 +26,9 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
                     "the group has no working master, and may need this store; see the runbook BrokerGroupWithoutMaster");
         }
         ReplicaDetails master = live.get();
-        long others = group.getReplicasList().stream()
-                .filter(other -> isLiveMember(other) && !other.equals(replica))
-                .count();
-        if (isLiveMember(replica) && others < master.getDurability().getMinInSyncReplicas()) {
+        if (isLiveMember(replica)
+                && !GroupReports.withOnly(group, other -> isLiveMember(other) && !other.equals(replica))
+                        .hasMinimum()) {
             return Optional.of(
                     "the group would fall below minInSyncReplicas and reject sends; bring another replica in sync first");
         }

@@ -58,7 +58,7 @@ class LayersTest {
 
     @Test
     void noPackageDependsOnItselfThroughOthers() {
-        slices().matching("io.mqcontroller.(*).(*)..").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.mqcontroller.(*).(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.mqcontroller.mqctl.doctor.DoctorCommand;
 import io.mqcontroller.mqctl.group.BalanceCommand;
 import io.mqcontroller.mqctl.group.DrainCommand;
 import io.mqcontroller.mqctl.group.EventsCommand;
-import io.mqcontroller.mqctl.group.GroupCommand;
 import io.mqcontroller.mqctl.group.PauseCommand;
 import io.mqcontroller.mqctl.node.FeaturesCommand;
 import io.mqcontroller.mqctl.node.HealthCommand;

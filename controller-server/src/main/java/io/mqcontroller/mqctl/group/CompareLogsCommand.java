@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
             "Slaves also compare continuously, at a low rate. Exit code 1: a commit log is corrupt and could"
                     + " not be repaired yet."
         })
-final class CompareLogsCommand extends SessionCommand {
+public final class CompareLogsCommand extends SessionCommand {
     private static final long NEWEST_BYTES = 1L << 30;
 
-    @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Option(names = "--full", description = "Compare the entire commit log, at 64 MiB/s. Default: the newest GiB.")

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
             "Elects a master: the replica that --to names, or the best candidate if the group needs a master.",
             "If the current master holds a lease, the election waits until the lease expires."
         })
-final class ElectCommand extends SessionCommand {
+public final class ElectCommand extends SessionCommand {
 
-    @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Option(names = "--to", paramLabel = "ID", description = "Elect this replica, or fail.")

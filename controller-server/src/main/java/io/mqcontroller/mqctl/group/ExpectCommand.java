@@ -23,10 +23,10 @@ import picocli.CommandLine.Parameters;
                     + " a problem.",
             "Changes the key groupsWithOneReplica on all controllers."
         })
-final class ExpectCommand extends SessionCommand {
+public final class ExpectCommand extends SessionCommand {
     private static final String KEY = "groupsWithOneReplica";
 
-    @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Option(names = "--replicas", paramLabel = "N", required = true, description = "Either \"1\" or \"several\".")

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 all groups are healthy, 1 a group is unhealthy or no group exists. Prints a line"
                     + " for each unhealthy group."
         })
-final class GroupCheckCommand extends SessionCommand {
+public final class GroupCheckCommand extends SessionCommand {
 
-    @Parameters(paramLabel = "GROUP", arity = "0..1", description = GroupCommand.GROUP + " Default: all groups.")
+    @Parameters(paramLabel = "GROUP", arity = "0..1", description = Groups.PARAMETER + " Default: all groups.")
     private String name = "";
 
     @Option(

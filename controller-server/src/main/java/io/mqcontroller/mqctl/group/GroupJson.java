@@ -1,6 +1,5 @@
 package io.mqcontroller.mqctl.group;
 
-import io.mqcontroller.mqctl.group.truncated.Loss;
 import io.mqcontroller.mqctl.report.Pauses;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.controller.DurabilitySettings;

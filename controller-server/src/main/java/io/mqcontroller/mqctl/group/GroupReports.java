@@ -1,7 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.controller.decide.Survivors;
-import io.mqcontroller.mqctl.group.truncated.Loss;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Pauses;

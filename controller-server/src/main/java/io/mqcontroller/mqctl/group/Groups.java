@@ -24,6 +24,11 @@ import java.util.stream.Collectors;
 
 /** Client for the leader's reports on broker groups. */
 public final class Groups {
+
+    /** The description of a command's parameter that names a group. */
+    public static final String PARAMETER =
+            "The group's name. Use CLUSTER/GROUP if several clusters have a group of this name.";
+
     private Groups() {}
 
     /** All groups, a page at a time. */

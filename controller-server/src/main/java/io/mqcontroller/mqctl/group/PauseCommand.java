@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code mqctl pause} and {@code mqctl resume}: turn automatic elections off for a limited time, and on again. */
 public abstract class PauseCommand extends SessionCommand {
-    @Parameters(paramLabel = "GROUP", arity = "0..1", description = GroupCommand.GROUP + " Default: all groups.")
+    @Parameters(paramLabel = "GROUP", arity = "0..1", description = Groups.PARAMETER + " Default: all groups.")
     private String name;
 
     /** Adds the group to the request, and sends it. */

@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
             "Compares a slave's entire commit log with the master's now, and replicates corrupt ranges again.",
             "Exit code 1: the commit log is still corrupt; the output gives the reason."
         })
-final class RepairLogCommand extends SessionCommand {
+public final class RepairLogCommand extends SessionCommand {
 
-    @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Option(names = "--id", paramLabel = "ID", required = true, description = "The id of the slave.")

@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
                     + " master's commit log. Nothing changes until the new replica is in the SyncStateSet and the old"
                     + " replica is down."
         })
-final class ReplaceReplicaCommand extends SessionCommand {
+public final class ReplaceReplicaCommand extends SessionCommand {
 
-    @Parameters(index = "0", paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(index = "0", paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Parameters(index = "1", paramLabel = "OLD", description = "The id of the replica to remove.")

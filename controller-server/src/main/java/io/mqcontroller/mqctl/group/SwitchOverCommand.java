@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
             "If that takes longer than --limit, the old master resumes writes. Ctrl-C stops waiting but does"
                     + " not cancel the switchover."
         })
-final class SwitchOverCommand extends SessionCommand {
+public final class SwitchOverCommand extends SessionCommand {
     /** In which an order reaches the master, and the outcome comes back. */
     private static final Duration ON_THE_WAY = Duration.ofSeconds(2);
 
     private static final String NEEDS_AGENT = "NEEDS_AGENT";
 
-    @Parameters(paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Option(

@@ -1,7 +1,7 @@
 package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.truncated.Loss;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Pauses;

@@ -5,7 +5,6 @@ import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.client.Waiting;
 import io.mqcontroller.mqctl.group.GroupCheck;
-import io.mqcontroller.mqctl.group.GroupCommand;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.truncated.TruncationClient;
 import io.mqcontroller.mqctl.report.Report;
@@ -41,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "The broker exits, and its supervisor must restart it. The command is safe to interrupt and to repeat."
         })
 public final class RebuildCommand extends SessionCommand {
-    @Parameters(index = "0", paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(index = "0", paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name = "";
 
     @Parameters(index = "1", paramLabel = "ID", description = "The id of the slave.")

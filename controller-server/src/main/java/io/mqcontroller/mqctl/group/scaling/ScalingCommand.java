@@ -9,7 +9,6 @@ import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.admin.Topic;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.GroupCommand;
 import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.NameServers;
 import io.mqcontroller.mqctl.report.Cell;
@@ -40,7 +39,7 @@ import picocli.CommandLine.Parameters;
 abstract class ScalingCommand extends SessionCommand {
     static final String REPEAT = "repeat the command to continue";
 
-    @Parameters(index = "0", paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(index = "0", paramLabel = "GROUP", description = Groups.PARAMETER)
     String name = "";
 
     @Option(

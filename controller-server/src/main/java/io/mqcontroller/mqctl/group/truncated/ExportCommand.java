@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.group.truncated;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
 import io.mqcontroller.proto.config.Plural;

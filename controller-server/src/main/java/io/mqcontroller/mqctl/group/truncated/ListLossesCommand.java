@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.group.truncated;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.GroupCommand;
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** {@code mqctl group truncated list}. */
 @Command(name = "list", description = "Lists the open losses of messages that may have been acknowledged.")
 final class ListLossesCommand extends SessionCommand {
-    @Parameters(paramLabel = "GROUP", arity = "0..1", description = GroupCommand.GROUP + " Default: all groups.")
+    @Parameters(paramLabel = "GROUP", arity = "0..1", description = Groups.PARAMETER + " Default: all groups.")
     private String name = "";
 
     @Option(names = "--all", description = "Also list harmless, recovered and dismissed truncations.")

@@ -1,8 +1,8 @@
 package io.mqcontroller.mqctl.group.truncated;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
-import io.mqcontroller.mqctl.group.GroupCommand;
 import io.mqcontroller.mqctl.group.Groups;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** Base class of the commands that work on selected losses of one group. */
 abstract class LossCommand extends SessionCommand {
-    @Parameters(index = "0", paramLabel = "GROUP", description = GroupCommand.GROUP)
+    @Parameters(index = "0", paramLabel = "GROUP", description = Groups.PARAMETER)
     private String name;
 
     @Parameters(

@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.group.truncated;
 
 import io.mqcontroller.mqctl.client.Waiting;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Units;

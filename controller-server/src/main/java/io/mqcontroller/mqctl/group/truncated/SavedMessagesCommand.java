@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.truncated;
 
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.controller.TruncatedMessage;
 import io.mqcontroller.proto.controller.TruncationAction;

@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.group.truncated;
 
 import io.mqcontroller.mqctl.client.Session;
+import io.mqcontroller.mqctl.group.Loss;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupName;

@@ -1,6 +1,5 @@
-package io.mqcontroller.mqctl.group.truncated;
+package io.mqcontroller.mqctl.group;
 
-import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Problems;
@@ -42,7 +41,7 @@ public record Loss(GroupDetails group, MessageLoss details) {
     }
 
     /** A saved tail that only its agent knows, because heartbeats report a limited number. */
-    static Loss unrecorded(GroupDetails group, long brokerId, TruncationSummary tail) {
+    public static Loss unrecorded(GroupDetails group, long brokerId, TruncationSummary tail) {
         boolean harmless = tail.getAcknowledged() == TruncationAck.TRUNCATION_ACK_NEVER
                 || tail.getMessages() == 0 && tail.getUnreadableBytes() == 0;
         String state =
@@ -63,7 +62,7 @@ public record Loss(GroupDetails group, MessageLoss details) {
                         .build());
     }
 
-    String name() {
+    public String name() {
         return details.getId() + " of replica " + details.getBrokerId();
     }
 
@@ -76,7 +75,7 @@ public record Loss(GroupDetails group, MessageLoss details) {
     }
 
     /** Returns why the saved messages cannot be reached now. */
-    Optional<String> whyUnreadable() {
+    public Optional<String> whyUnreadable() {
         if (!details.hasTruncation()) {
             return Optional.of(
                     name()
@@ -95,7 +94,7 @@ public record Loss(GroupDetails group, MessageLoss details) {
                 isOpen() ? Tone.BAD : Tone.NONE);
     }
 
-    static Table table(List<Loss> losses) {
+    public static Table table(List<Loss> losses) {
         Table table = new Table("GROUP", "REPLICA", "ID", "TIME", "STATE", "MESSAGES", "RESENT", "SIZE", "TOPICS")
                 .dropIfNarrow("TIME", "TOPICS", "RESENT", "SIZE");
         losses.forEach(loss -> loss.addRow(table));

@@ -102,6 +102,7 @@ class LayersTest {
                         ".log",
                         ".tables",
                         ".admission",
+                        ".state",
                         ".peers",
                         ".config",
                         ".compat")

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.probes.BrokerCondition;
+import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -39,6 +40,8 @@ import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.replication.StoreSetup;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedStates;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.AgentFailure;
@@ -145,8 +148,12 @@ final class AgentAssembly {
         routes = new RouteHandover(members::listThisBrokerAsMaster, RouteHandover.DEFAULT_TIMEOUT_MS);
 
         tables = new BrokerTables(
-                broker, files, this::isMaster, this::acknowledgingReplicas, () -> ReplicatedQueues.of(store)
-                        .compareNow());
+                broker,
+                files,
+                this::isMaster,
+                this::acknowledgingReplicas,
+                () -> ReplicatedQueues.of(store).compareNow(),
+                this::whenMasterIsAccepted);
         replication =
                 new ConfirmedHaService(this::checkSlavesSoon, this::logOf, this::isInSyncStateSet, tables.topicGuard());
         claims = new ConsumerClaims(broker, tables::replicate);
@@ -154,7 +161,7 @@ final class AgentAssembly {
                 () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 releaser);
-        replication.afterTruncation(positions::onTruncation);
+
         replication.learnMembersFrom(() -> Optional.ofNullable(status())
                 .map(AgentStatus::confirmed)
                 .map(set -> set.members().size())
@@ -162,20 +169,9 @@ final class AgentAssembly {
         replication.admitBy(admission.replicationPort(this::client));
         StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
         consumers = new ConsumerRewind(broker, System::nanoTime);
+        replication.replicateWith(new ReplicatedStates(kind -> stateOf(kind, store)));
         roles = new StoreRoleSwitch(
-                store,
-                replication,
-                new BrokerRoleSteps(
-                        broker,
-                        writes,
-                        services,
-                        tables,
-                        claims,
-                        virtualIp,
-                        routes,
-                        consumers,
-                        replication,
-                        smallFiles));
+                store, replication, new BrokerRoleSteps(broker, writes, services, virtualIp, routes, smallFiles));
         forwarding = new ClientForwarding(
                 new RoutedRocketMq(
                         broker,
@@ -215,6 +211,22 @@ final class AgentAssembly {
         agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
         agent.serveTruncations(losses.truncations());
         admission.learnReplicasFrom(agent::replicas);
+    }
+
+    private ReplicatedState stateOf(ReplicatedStates.Kind kind, DefaultMessageStore store) {
+        return switch (kind) {
+            case TABLES -> tables;
+            case QUEUES -> ReplicatedQueues.of(store);
+            case COMPACTED_TOPICS ->
+                CompactedTopics.of(store).map(ReplicatedState.class::cast).orElse(ReplicatedState.NONE);
+            case CONSUMER_POSITIONS -> consumers;
+            case CLAIMS -> claims;
+            case SERVICE_POSITIONS -> positions;
+        };
+    }
+
+    private void whenMasterIsAccepted(String masterAddress, Runnable task) {
+        replication.whenMasterIsAccepted(masterAddress, task);
     }
 
     private AgentConfig.Host host() {

@@ -1,13 +1,9 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
-import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
-import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
-import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.MasterRole;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
@@ -18,12 +14,8 @@ record BrokerRoleSteps(
         BrokerController broker,
         WritesInProgress writes,
         MasterServices services,
-        BrokerTables tables,
-        ConsumerClaims claims,
         VirtualIp virtualIp,
         RouteHandover routes,
-        ConsumerRewind consumers,
-        ConfirmedHaService replication,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
     /** For the second write of a request that continues on another thread. It is not counted, but no new one begins. */
@@ -34,23 +26,10 @@ record BrokerRoleSteps(
         services.stop();
         writes.awaitNoneOrThrow();
         Thread.sleep(UNCOUNTED_WRITES_END_WITHIN_MS);
-        consumers.onDemotion();
-    }
-
-    @Override
-    public void replicateMetadataFrom(Optional<String> masterAddress) {
-        if (masterAddress.isPresent()) {
-            claims.follow();
-        }
-        tables.follow(
-                masterAddress.orElse(null),
-                start -> replication.whenMasterIsAccepted(masterAddress.orElseThrow(), start));
     }
 
     @Override
     public void prepareMasterServices() {
-        consumers.onPromotion();
-        claims.lead();
         services.prepare();
     }
 

@@ -6,7 +6,6 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
-import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -22,6 +21,7 @@ import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.MessageCount;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -159,6 +160,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             return List.of();
         }
         countMessages();
+        Set<Long> members = replication.getSyncStateSet();
         List<SlaveProgress> slaves = new ArrayList<>();
         for (HAConnection connection : replication.getConnectionList()) {
             AutoSwitchHAConnection slave = (AutoSwitchHAConnection) connection;
@@ -167,33 +169,25 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             if (slave.getSlaveId() > 0
                     && slave.getCurrentState() == HAConnectionState.TRANSFER
                     && !damageReports.isDamaged(slave.getSlaveId())
-                    && !waitsForQueues(slave)
-                    && !waitsForTables(slave)) {
+                    && replication
+                            .states()
+                            .admits(new ReplicatedState.Slave(
+                                    slave.getSlaveId(),
+                                    slave,
+                                    members.contains(slave.getSlaveId()),
+                                    slave.isAsyncLearner()))) {
                 long acked = slave.getSlaveAckOffset();
                 slaves.add(new SlaveProgress(
                         slave.getSlaveId(),
                         true,
                         acked,
                         slave.isAsyncLearner(),
-                        tables.has(slave.getSlaveId()),
+                        replication.states().isHandedOverTo(slave.getSlaveId()),
                         messages.from(Math.max(0, acked)),
                         tables.lagMs(slave.getSlaveId())));
             }
         }
         return slaves;
-    }
-
-    /** A slave joins the SyncStateSet only after it has compared its queues: an unfit member is elected if there is no other. */
-    private boolean waitsForQueues(AutoSwitchHAConnection slave) {
-        return queues.isComparing(slave.getSlaveId(), slave)
-                && !replication.getSyncStateSet().contains(slave.getSlaveId());
-    }
-
-    private boolean waitsForTables(AutoSwitchHAConnection slave) {
-        tables.onConnected(slave.getSlaveId(), slave);
-        return !slave.isAsyncLearner()
-                && !replication.getSyncStateSet().contains(slave.getSlaveId())
-                && !tables.admit(slave.getSlaveId());
     }
 
     /** Counts messages, but not at each call: slaves confirm much more often than their progress is asked for. */
@@ -250,7 +244,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         writes.awaitNoneOrThrow();
         if (!handedOverToStop) {
             services.flush();
-            tables.handOver();
+            replication.states().handOver();
         }
     }
 
@@ -316,25 +310,15 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         if (problem.isEmpty()) {
             roles.noteReadable(end);
         }
-        SlaveRole following = roles.following();
-        // In the order of cause and effect: the log needs access to the master, and the metadata waits for the log.
-        Optional<String> lag = tables.accessProblem()
+        if (roles.following() == null) {
+            return roles.leading() == null ? problem : problem.or(replication.states()::problemAsMaster);
+        }
+        // In the order of cause and effect: the log needs access to the master, and the other state waits for the log.
+        return tables.accessProblem()
                 .or(replication::logProblem)
-                .or(tables::problem)
-                .or(services::problem);
-        if (following != null && lag.isPresent()) {
-            return lag;
-        }
-        Optional<String> queueProblem =
-                queues.problem().or(() -> CompactedTopics.of(store).flatMap(CompactedTopics::problem));
-        if (following != null && queueProblem.isPresent()) {
-            return queueProblem;
-        }
-        Optional<String> damage = comparer.flatMap(LogComparer::damage);
-        if (following != null && damage.isPresent()) {
-            return damage;
-        }
-        return roles.leading() == null ? problem : problem.or(queues::problem);
+                .or(replication.states()::problem)
+                .or(() -> comparer.flatMap(LogComparer::damage))
+                .or(() -> problem);
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.mqcontroller.agent.rocketmq.compaction;
 import io.mqcontroller.agent.rocketmq.compat.CompactionInternals;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Replicates the compacted topics of a store. Role changes come from one thread. */
-public final class CompactedTopics {
+public final class CompactedTopics implements ReplicatedState {
     private final DefaultMessageStore store;
     private final QueueHost host;
     private final AgentCompactionStore logs;
@@ -35,7 +37,7 @@ public final class CompactedTopics {
                 : Optional.empty();
     }
 
-    /** Stops following a master. Does not block. */
+    @Override
     public void leaveRole() {
         CompactionFollower before = follower;
         follower = null;
@@ -44,23 +46,23 @@ public final class CompactedTopics {
         }
     }
 
-    /** To be called when the whole commit log is dispatched, and before the first write. */
+    @Override
     public void lead() throws IOException {
         logs.truncateToQueues();
     }
 
-    /** To be called when the consume queues follow this master. */
-    public void follow(String masterAddress) {
+    @Override
+    public void follow(SlaveRole role) {
         ReplicatedQueues queues = ReplicatedQueues.of(store);
         follower = new CompactionFollower(
                 logs,
-                id -> new MasterPulls(store, host, masterAddress, id),
+                id -> new MasterPulls(store, host, role.masterAddress(), id),
                 () -> host.hasAllTopics() && queues.problem().isEmpty(),
                 store::isShutdown);
         follower.start();
     }
 
-    /** Why consumers of a compacted topic might get other messages from this slave than from its master. */
+    @Override
     public Optional<String> problem() {
         return Optional.ofNullable(follower).flatMap(CompactionFollower::problem);
     }

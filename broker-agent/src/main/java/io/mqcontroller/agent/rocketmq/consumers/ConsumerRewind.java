@@ -2,6 +2,8 @@ package io.mqcontroller.agent.rocketmq.consumers;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelId;
 import java.util.Collection;
 import java.util.Map;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps consumers from skipping a new master's first messages. With asynchronous replication they may have read messages that it lacks,
  * and it gives those queue offsets to new messages.
  */
-public final class ConsumerRewind {
+public final class ConsumerRewind implements ReplicatedState {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     /** Ten route refreshes. A position that first appears later has more likely been chosen than left over. */
     private static final long WATCH_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -75,8 +77,8 @@ public final class ConsumerRewind {
         return RewindingProcessor.CODES;
     }
 
-    /** Needs complete queues, and must precede the first write. */
-    public void onPromotion() {
+    @Override
+    public void lead() {
         boolean newGroup = store.getStateMachineVersion() <= 1 && store.getMaxPhyOffset() == 0;
         // With all-ack, consumers read only what every in-sync slave has. A broker that has just started may have
         // been a learner, or have lost the end of its log.
@@ -97,7 +99,8 @@ public final class ConsumerRewind {
         });
     }
 
-    public void onDemotion() {
+    @Override
+    public void beforeFollow(SlaveRole role) {
         hasBeenSlave = true;
         watch.set(null);
     }

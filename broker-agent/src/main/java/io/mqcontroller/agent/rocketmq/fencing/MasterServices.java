@@ -47,7 +47,7 @@ public final class MasterServices {
         // Outcomes from an earlier time as master may name queue offsets that other transactions have now.
         TransactionThreads.discardOutcomes(broker);
         running = true;
-        positions.lead();
+        positions.startTimer();
     }
 
     public void start() {
@@ -85,11 +85,6 @@ public final class MasterServices {
                 && timer.getCommitQueueOffset() >= timer.getQueueOffset();
     }
 
-    /** Why this slave's services would take long to start. */
-    public Optional<String> problem() {
-        return positions.problem();
-    }
-
     /** Returns when their threads have ended. */
     public void stop() {
         abandonWrites();
@@ -119,7 +114,7 @@ public final class MasterServices {
         if (!running) {
             return;
         }
-        positions.follow();
+        positions.stopTimer();
         broker.getAckMessageProcessor().setPopReviveServiceStatus(false);
         running = false;
     }

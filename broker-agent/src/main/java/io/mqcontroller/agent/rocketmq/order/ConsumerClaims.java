@@ -3,7 +3,9 @@ package io.mqcontroller.agent.rocketmq.order;
 import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
 import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.ReplicatedTable;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.tables.Table;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Replicates the claims of consumers, so that the next master neither grants them again nor makes their holders wait. With all-ack, a
  * consumer learns of a change only when the in-sync slaves have it.
  */
-public final class ConsumerClaims {
+public final class ConsumerClaims implements ReplicatedState {
     private static final String ORDERED_RECEIPT = Integer.toString(KeyBuilder.POP_ORDER_REVIVE_QUEUE);
 
     private final BrokerController broker;
@@ -83,13 +85,13 @@ public final class ConsumerClaims {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
-    /** To be called when the consume queues are complete, and before the broker gets its permit. */
+    @Override
     public void lead() {
         tables.keySet().forEach(StandbyTable::lead);
     }
 
-    /** To be called before the broker replicates metadata from a master. */
-    public void follow() {
+    @Override
+    public void beforeFollow(SlaveRole role) {
         // A table may depend on the live entries of an earlier one.
         new ArrayDeque<>(tables.keySet()).descendingIterator().forEachRemaining(StandbyTable::follow);
     }

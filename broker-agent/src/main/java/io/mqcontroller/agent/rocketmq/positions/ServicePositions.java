@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
@@ -21,7 +22,7 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
  * Moves the positions of the broker's services back to the ends of their queues, after a truncation and before a promotion. A service
  * whose position lies beyond that end would skip the messages that are stored next.
  */
-public final class ServicePositions {
+public final class ServicePositions implements ReplicatedState {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final String CLIENT = "end of the queue";
 
@@ -47,29 +48,36 @@ public final class ServicePositions {
         }
     }
 
-    /** To be called before the log grows again. A slave also truncates after each start, if only at the end of its log. */
-    public void onTruncation() {
+    /** A slave also truncates after each start, if only at the end of its log. */
+    @Override
+    public void truncate(long end, Runnable truncation) {
+        truncation.run();
         scheduler.ifPresent(TimerScheduler::onTruncation);
         if (store.getReputFromOffset() >= store.getMaxPhyOffset()) {
             limitOffsets();
         }
     }
 
-    /** To be called when the whole log is dispatched, and before the store gets the master's role. Starts the timer. */
+    @Override
     public void lead() {
         limitOffsets();
         for (PopReviveService revival : broker.getAckMessageProcessor().getPopReviveServices()) {
             ServiceInternals.forgetPosition(revival);
         }
+    }
+
+    /** To be called after {@link #lead}, and before the store gets the master's role. */
+    public void startTimer() {
         scheduler.ifPresentOrElse(TimerScheduler::lead, () -> timer.ifPresent(TimerScheduler::startDelivery));
     }
 
-    /** Ends the timer's delivery. Does not block. */
-    public void follow() {
+    /** Does not block. */
+    public void stopTimer() {
         scheduler.ifPresentOrElse(TimerScheduler::follow, () -> timer.ifPresent(TimerScheduler::stopDelivery));
     }
 
-    /** Why timed messages would be late after a promotion. */
+    /** Timed messages would be late after a promotion. */
+    @Override
     public Optional<String> problem() {
         return scheduler.flatMap(TimerScheduler::problem);
     }

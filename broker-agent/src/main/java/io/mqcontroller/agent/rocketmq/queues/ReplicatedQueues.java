@@ -3,7 +3,9 @@ package io.mqcontroller.agent.rocketmq.queues;
 import io.mqcontroller.agent.rocketmq.compat.QueueRemovals;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.Deletions;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.DataInput;
@@ -32,7 +34,7 @@ import org.rocksdb.RocksDBException;
  * Replicates the consume queues of a store: as master it serves them, as slave it follows them. Role changes come from one thread. It
  * sits among the store's dispatchers, where {@link #of} finds it.
  */
-public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequestProcessor {
+public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatcher, NettyRequestProcessor {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long POLL_NANOS = 2_000_000;
 
@@ -111,7 +113,7 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         maintenance.checkpoints().update();
     }
 
-    /** Neither serves nor follows from now on. Does not block. */
+    @Override
     public synchronized void leaveRole() {
         server = null;
         QueueFollower before = follower;
@@ -121,8 +123,9 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         }
     }
 
-    /** Blocks until no queue is half rebuilt. A master must call it before it reads the ends of its queues. */
-    public void finishRebuild() throws IOException {
+    /** Blocks until no queue is half rebuilt, because a master reads the ends of its queues. */
+    @Override
+    public void beforeLead() throws IOException {
         maintenance.finishRebuild(() -> false);
     }
 
@@ -131,7 +134,7 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         return maintenance.rebuildSteps();
     }
 
-    /** To be called when the whole log is dispatched, and before the first write. */
+    @Override
     public void lead() throws IOException {
         // RocksDB gives the next message the offset behind the last entry that it has written.
         queues.awaitReadable(dispatcher.dispatchedEnd());
@@ -141,11 +144,11 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         server = new QueueServer(store, queues, dispatcher, slaves);
     }
 
-    /** To be called when the replication of the log has been switched to this master. */
-    public void follow(String masterAddress, long brokerId) {
+    @Override
+    public void follow(SlaveRole role) {
         if (supported) {
             GroupIdentity group = GroupIdentity.of(store.getBrokerConfig());
-            follow(new MasterQueues(host, masterAddress, group, brokerId));
+            follow(new MasterQueues(host, role.masterAddress(), group, role.brokerId()));
         }
     }
 
@@ -161,11 +164,16 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         }
     }
 
-    /** Why consumers might get other messages from this replica than from another. */
+    @Override
     public Optional<String> problem() {
         return server != null
                 ? lacking.problem()
                 : Optional.ofNullable(follower).flatMap(QueueFollower::problem);
+    }
+
+    @Override
+    public Optional<String> problemAsMaster() {
+        return problem();
     }
 
     /** Starts a comparison with the master's queues as they are now. The result tells whether it has finished. */
@@ -181,9 +189,10 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         return now != null && now != earlier && now.problem().isEmpty();
     }
 
-    /** Whether a slave has not found its queues equal to this master's. False for a slave that does not compare queues. */
-    public boolean isComparing(long slaveId, Object connection) {
-        return slaves.isComparing(slaveId, connection);
+    /** A slave joins only after it has found its queues equal to these: an unfit member is elected if there is no other. */
+    @Override
+    public boolean admits(Slave slave) {
+        return !slaves.isComparing(slave.brokerId(), slave.connection()) || slave.member();
     }
 
     /**
@@ -218,7 +227,8 @@ public final class ReplicatedQueues implements CommitLogDispatcher, NettyRequest
         return true;
     }
 
-    /** Runs a truncation of the log while no rebuild runs. */
+    /** No rebuild runs meanwhile. */
+    @Override
     public void truncate(long end, Runnable truncation) {
         maintenance.truncate(end, () -> {
             if (end < store.getReputFromOffset()) {

@@ -16,6 +16,7 @@ import io.mqcontroller.agent.rocketmq.log.LogTail;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private final Runnable progressed;
     private volatile long brokerId;
 
-    private volatile Runnable truncationListener = () -> {};
+    private volatile ReplicatedState states = ReplicatedState.NONE;
     private volatile IntSupplier members = () -> 0;
     private volatile CommitRule rule = new CommitRule(0, Set.of(), 0, 1);
     private final Function<String, MasterLog> replicaLogs;
@@ -127,17 +128,17 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         members = size;
     }
 
-    /** The listener runs after each truncation, before the log grows again. */
-    public void afterTruncation(Runnable listener) {
-        truncationListener = listener;
+    /** Sets the state that is replicated beside the commit log. To be called before the store is loaded. */
+    public void replicateWith(ReplicatedState replicated) {
+        states = replicated;
+    }
+
+    public ReplicatedState states() {
+        return states;
     }
 
     LogResidue residue() {
         return residue;
-    }
-
-    void onTruncated() {
-        truncationListener.run();
     }
 
     /** Accepts connections as RocketMQ does, and sends them through admission if the broker has credentials. */

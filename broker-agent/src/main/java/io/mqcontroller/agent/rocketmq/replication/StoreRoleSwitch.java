@@ -1,8 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.log.LogTail;
-import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
@@ -18,7 +16,7 @@ import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.rocksdb.RocksDBException;
 
 /**
- * Switches a store between master and slave, and calls the {@link Broker} around it at the right steps. Switches come from one
+ * Switches a store between master and slave, and calls its replicated state and the {@link Broker} at the right steps. Switches come from one
  * thread; the role may be read from any. A switch that failed leaves no role, and can be repeated.
  */
 public final class StoreRoleSwitch {
@@ -27,8 +25,7 @@ public final class StoreRoleSwitch {
 
     private final DefaultMessageStore store;
     private final ConfirmedHaService replication;
-    private final ReplicatedQueues queues;
-    private final Optional<CompactedTopics> compacted;
+
     private final Broker broker;
     /** On a master: the end of its log when its disk was last found to take writes. */
     private volatile long readableUntil = NOTHING_WRITTEN;
@@ -43,9 +40,6 @@ public final class StoreRoleSwitch {
     public interface Broker {
         /** Returns when nothing can be appended any more, neither for a client nor by a service of the broker. */
         void stopWriting() throws InterruptedException;
-
-        /** Replicates the broker metadata from this master from now on; empty: from none. */
-        void replicateMetadataFrom(Optional<String> masterAddress);
 
         /** Prepares the services that begin to write as soon as the store has the master's role. */
         void prepareMasterServices();
@@ -63,8 +57,6 @@ public final class StoreRoleSwitch {
         this.store = store;
         this.replication = replication;
         this.broker = broker;
-        queues = ReplicatedQueues.of(store);
-        compacted = CompactedTopics.of(store);
     }
 
     /** The role of this store as master; null: it has none. */
@@ -107,14 +99,10 @@ public final class StoreRoleSwitch {
         if (wasMaster) {
             require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
         } else {
-            stopFollowingQueues();
-            broker.replicateMetadataFrom(Optional.empty());
-            queues.finishRebuild();
+            replication.states().leaveRole();
+            replication.states().beforeLead();
             require(replication.changeToMaster(role.epoch()), "master", role.epoch());
-            queues.lead();
-            if (compacted.isPresent()) {
-                compacted.get().lead();
-            }
+            replication.states().lead();
             store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
             readableUntil = store.getMaxPhyOffset();
             broker.prepareMasterServices();
@@ -135,12 +123,12 @@ public final class StoreRoleSwitch {
                     "slave",
                     role.epoch());
         } else {
-            stopFollowingQueues();
+            replication.states().leaveRole();
             // First: a write that has seen the permit must still wait for replicas, as on a master.
             broker.stopWriting();
             store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
             store.getBrokerConfig().setBrokerId(role.brokerId());
-            broker.replicateMetadataFrom(Optional.of(role.masterAddress()));
+            replication.states().beforeFollow(role);
             truncateUnreadableTail();
             // Epochs that began in a part of the log that a crash has lost would count as written.
             replication.truncateEpochFileSuffix(store.getMaxPhyOffset() + 1);
@@ -148,8 +136,7 @@ public final class StoreRoleSwitch {
                     replication.changeToSlave(role.masterAddress(), role.epoch(), role.brokerId()),
                     "slave",
                     role.epoch());
-            queues.follow(role.masterAddress(), role.brokerId());
-            compacted.ifPresent(topics -> topics.follow(role.masterAddress()));
+            replication.states().follow(role);
         }
         following = role;
         followHaAddress(role.masterHaAddress());
@@ -163,8 +150,7 @@ public final class StoreRoleSwitch {
         if (client != null) {
             client.shutdown();
         }
-        stopFollowingQueues();
-        broker.replicateMetadataFrom(Optional.empty());
+        replication.states().leaveGroup();
         broker.withdraw();
         broker.stopWriting();
         store.getMessageStoreConfig().setBrokerRole(BrokerRole.SLAVE);
@@ -204,11 +190,6 @@ public final class StoreRoleSwitch {
         following = null;
         leading = null;
         haAddress = "";
-    }
-
-    private void stopFollowingQueues() {
-        compacted.ifPresent(CompactedTopics::leaveRole);
-        queues.leaveRole();
     }
 
     /** Checks only what was written as master: a slave's log grows in batches that end anywhere. */

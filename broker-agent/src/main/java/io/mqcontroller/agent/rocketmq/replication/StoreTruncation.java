@@ -7,7 +7,6 @@ import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.rocketmq.log.LogResidue;
-import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +27,7 @@ public final class StoreTruncation {
      * @param end where a message begins, or the log ends
      */
     public static void cut(DefaultMessageStore store, long end) {
-        ReplicatedQueues.of(store).truncate(end, () -> truncate(store, end));
-        ((ConfirmedHaService) store.getHaService()).onTruncated();
+        ((ConfirmedHaService) store.getHaService()).states().truncate(end, () -> truncate(store, end));
     }
 
     private static void truncate(DefaultMessageStore store, long end) {

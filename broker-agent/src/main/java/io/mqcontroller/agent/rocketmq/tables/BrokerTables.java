@@ -3,8 +3,10 @@ package io.mqcontroller.agent.rocketmq.tables;
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.tables.SlaveRoster;
 import io.mqcontroller.agent.tables.Table;
@@ -17,9 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
 /** The tables beside a broker's log: a slave copies them from its master, a master sends them to its slaves. */
-public final class BrokerTables {
+public final class BrokerTables implements ReplicatedState {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long FLUSH_PERIOD_MS = 250;
     /** Leaves time for the removal of a hung slave, and for a slave on a busy machine. */
@@ -44,6 +46,7 @@ public final class BrokerTables {
     private final ScheduledThreadPoolExecutor answers;
     private final ChangesServer server;
     private final Supplier<BooleanSupplier> compareQueues;
+    private final BiConsumer<String, Runnable> whenAccepted;
     private final BooleanSupplier leads;
     private final SlaveRoster slaves;
     private final List<ReplicatedTable> tables = new CopyOnWriteArrayList<>();
@@ -56,13 +59,16 @@ public final class BrokerTables {
      * @param leads whether this broker is master
      * @param members the replicas that a message waits for with all-ack
      * @param compareQueues starts a comparison of a slave's queues with the master's; its result tells whether that has finished
+     * @param whenAccepted runs a task once the commit log may follow the master at this address
      */
     public BrokerTables(
             BrokerController broker,
             SyncedCopies files,
             BooleanSupplier leads,
             Supplier<Set<Long>> members,
-            Supplier<BooleanSupplier> compareQueues) {
+            Supplier<BooleanSupplier> compareQueues,
+            BiConsumer<String, Runnable> whenAccepted) {
+        this.whenAccepted = whenAccepted;
         this.compareQueues = compareQueues;
         this.broker = broker;
         answers = new ScheduledThreadPoolExecutor(1, BrokerAgent.daemons("mqagent-tables"));
@@ -123,26 +129,35 @@ public final class BrokerTables {
                 tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet(), CHANGE_WITHIN_MS));
     }
 
-    /**
-     * Copies the tables from this master from now on, and from no other broker; null: this broker is the master.
-     *
-     * @param starter decides when the copying begins
-     */
-    public synchronized void follow(String masterAddress, Executor starter) {
+    @Override
+    public synchronized void beforeLead() {
+        endCopy(null);
+        copy = null;
+        offsets.resets().activate();
+    }
+
+    @Override
+    public synchronized void beforeFollow(SlaveRole role) {
+        endCopy(role.masterAddress());
+        MetadataSync next =
+                new MetadataSync(new MasterClient(broker, role.masterAddress()), tables, offsets, compareQueues);
+        copy = next;
+        offsets.resets().hold();
+        whenAccepted.accept(role.masterAddress(), next::start);
+    }
+
+    @Override
+    public void leaveGroup() {
+        beforeLead();
+    }
+
+    /** @param nextMaster null: this broker */
+    private void endCopy(String nextMaster) {
         if (copy != null) {
             copy.end();
         }
-        tables.forEach(table -> table.setMaster(masterAddress == null));
-        broker.getSlaveSynchronize().setMasterAddr(masterAddress);
-        copy = masterAddress == null
-                ? null
-                : new MetadataSync(new MasterClient(broker, masterAddress), tables, offsets, compareQueues);
-        if (copy == null) {
-            offsets.resets().activate();
-        } else {
-            offsets.resets().hold();
-            starter.execute(copy::start);
-        }
+        tables.forEach(table -> table.setMaster(nextMaster == null));
+        broker.getSlaveSynchronize().setMasterAddr(nextMaster);
     }
 
     /** Makes a slave's configuration of a topic at least as new as the message at this position. Blocks for a bounded time. */
@@ -187,7 +202,7 @@ public final class BrokerTables {
                 .map(cause -> BEHIND + ": " + cause.text());
     }
 
-    /** Why consumers would miss broker metadata if this slave became master. */
+    @Override
     public Optional<String> problem() {
         if (copy != null
                 && broker.getMessageStoreConfig().isEnableLmq()
@@ -211,17 +226,15 @@ public final class BrokerTables {
         return Optional.ofNullable(copy).map(MetadataSync::master);
     }
 
-    /** Begins a hand-over: all slaves are to have the tables as they are now. Does not wait; {@link #has} tells. */
+    @Override
     public void handOver() {
         feeds().forEach(TableFeed::handOver);
         server.handOver();
     }
 
-    /**
-     * Whether this slave has the tables as they were at the last {@link #handOver}; a slave without an agent like this
-     * one is not waited for.
-     */
-    public boolean has(long brokerId) {
+    /** A slave without an agent like this one is not waited for. */
+    @Override
+    public boolean isHandedOverTo(long brokerId) {
         return server.has(brokerId) && feeds().allMatch(feed -> feed.hasHandOver(brokerId));
     }
 
@@ -235,13 +248,14 @@ public final class BrokerTables {
         feeds().forEach(TableFeed::recheck);
     }
 
-    /** See {@link SlaveRoster#onConnected}. */
-    public void onConnected(long brokerId, Object connection) {
-        slaves.onConnected(brokerId, connection);
-    }
-
-    /** Whether a slave outside the SyncStateSet has every confirmed change, and so may join. Later changes wait for it. */
-    public boolean admit(long brokerId) {
+    /** A slave may join if it has every confirmed change. Later changes wait for it. */
+    @Override
+    public boolean admits(Slave slave) {
+        long brokerId = slave.brokerId();
+        slaves.onConnected(brokerId, slave.connection());
+        if (slave.learner() || slave.member()) {
+            return true;
+        }
         if (!feeds().allMatch(feed -> feed.keepsUp(brokerId))) {
             return false;
         }

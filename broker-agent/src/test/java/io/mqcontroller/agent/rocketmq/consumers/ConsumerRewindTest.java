@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.DefaultChannelId;
@@ -162,7 +163,7 @@ class ConsumerRewindTest extends StoreScenario {
     @ValueSource(strings = {"seek", "reset", "much later", "all-ack"})
     void aChosenPositionIsLeftAlone(String how) throws Exception {
         master.store().getMessageStoreConfig().setAllAckInSyncStateSet(how.equals("all-ack"));
-        rewind.onDemotion();
+        rewind.beforeFollow(new SlaveRole(2, 1, 1, "master:10911", ""));
         promoteAndWrite(100);
         if (how.equals("seek")) {
             serve(RequestCode.GET_MAX_OFFSET, Map.of());
@@ -202,7 +203,7 @@ class ConsumerRewindTest extends StoreScenario {
     }
 
     private void promoteAndWrite(int messages) {
-        rewind.onPromotion();
+        rewind.lead();
         master.write("new", messages);
         master.awaitAllReadable();
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
 import io.mqcontroller.agent.rocketmq.compat.LockInternals;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.tables.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ class StandbyTablesTest {
         }
 
         void handOverTo(ConsumerTables next) {
-            claims.follow();
+            claims.beforeFollow(new SlaveRole(2, 1, 1, "master:10911", ""));
             for (int i = 0; i < tables.size(); i++) {
                 ((StandbyTable) tables.get(i)).entries().forEach(next.tables.get(i)::put);
             }

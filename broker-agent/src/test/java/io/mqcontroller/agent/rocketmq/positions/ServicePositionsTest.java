@@ -3,7 +3,6 @@ package io.mqcontroller.agent.rocketmq.positions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
@@ -46,7 +45,7 @@ class ServicePositionsTest extends StoreScenario {
         broker.setMessageStore(store);
         offsets = broker.getConsumerOffsetManager();
         positions = new ServicePositions(broker, store);
-        ((ConfirmedHaService) store.getHaService()).afterTruncation(positions::onTruncation);
+        replica.replicateWith(positions);
     }
 
     @AfterEach

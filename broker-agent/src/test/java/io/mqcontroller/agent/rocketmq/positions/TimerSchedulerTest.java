@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +42,7 @@ class TimerSchedulerTest extends StoreScenario {
     private final long masterTimeMs = System.currentTimeMillis() / 1_000 * 1_000 - 100_000;
     private final List<String> pending = new ArrayList<>();
 
+    private StoreReplica replica;
     private DefaultMessageStore store;
     private TimerMessageStore timer;
     private TimerScheduler scheduler;
@@ -58,7 +59,7 @@ class TimerSchedulerTest extends StoreScenario {
 
     @BeforeEach
     void open() throws Exception {
-        StoreReplica replica = new StoreReplica(folder, 1, replicas).with(config -> {
+        replica = new StoreReplica(folder, 1, replicas).with(config -> {
             config.setMappedFileSizeTimerLog(8 * TimerLog.UNIT_SIZE);
             config.setTimerFlushIntervalMs(60_000);
         });
@@ -203,7 +204,7 @@ class TimerSchedulerTest extends StoreScenario {
         send("b", 5, 3_600);
         followMasterTo(8);
         stopTimer();
-        ((ConfirmedHaService) store.getHaService()).afterTruncation(() -> {});
+        replica.replicateWith(ReplicatedState.NONE);
         truncate(end);
         pending.addAll(send("c", 5, 10));
 
@@ -290,7 +291,13 @@ class TimerSchedulerTest extends StoreScenario {
     private void startTimer() throws IOException {
         loadTimer();
         scheduler = TimerScheduler.addTo(timer);
-        ((ConfirmedHaService) store.getHaService()).afterTruncation(scheduler::onTruncation);
+        replica.replicateWith(new ReplicatedState() {
+            @Override
+            public void truncate(long end, Runnable truncation) {
+                truncation.run();
+                scheduler.onTruncation();
+            }
+        });
         timer.start();
     }
 

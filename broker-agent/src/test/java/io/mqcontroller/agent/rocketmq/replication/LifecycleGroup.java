@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -408,7 +409,8 @@ final class LifecycleGroup implements AutoCloseable {
             slave.host().copyOf(master.host());
             await(
                     () -> unfit(slave),
-                    () -> problem(slave).isEmpty() && !master.queues().isComparing(slave.id(), slave));
+                    () -> problem(slave).isEmpty()
+                            && master.queues().admits(new ReplicatedState.Slave(slave.id(), slave, false, false)));
             members.add(slave.id());
         }
         master.replication().setSyncStateSet(members);

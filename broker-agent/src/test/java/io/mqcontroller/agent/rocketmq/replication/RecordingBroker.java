@@ -1,15 +1,17 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.spi.MasterRole;
+import io.mqcontroller.agent.spi.SlaveRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
-/** Records the broker's steps of a role switch, each with the store's role at that moment, and fails one on request. */
-final class RecordingBroker implements StoreRoleSwitch.Broker {
+/** Records the steps of a role switch, each with the store's role and epoch at that moment, and fails one on request. */
+final class RecordingBroker implements StoreRoleSwitch.Broker, ReplicatedState {
     private final DefaultMessageStore store;
     private final Supplier<Optional<ServicePositions>> positions;
     private final List<String> steps = new ArrayList<>();
@@ -34,18 +36,43 @@ final class RecordingBroker implements StoreRoleSwitch.Broker {
     @Override
     public void stopWriting() {
         step("stop writing");
-        positions.get().ifPresent(ServicePositions::follow);
+        positions.get().ifPresent(ServicePositions::stopTimer);
     }
 
     @Override
-    public void replicateMetadataFrom(Optional<String> masterAddress) {
-        step("metadata from " + masterAddress.orElse("none"));
+    public void leaveRole() {
+        step("leave role");
+    }
+
+    @Override
+    public void beforeLead() {
+        step("before lead");
+    }
+
+    @Override
+    public void lead() {
+        step("lead");
+    }
+
+    @Override
+    public void beforeFollow(SlaveRole role) {
+        step("before follow");
+    }
+
+    @Override
+    public void follow(SlaveRole role) {
+        step("follow");
+    }
+
+    @Override
+    public void leaveGroup() {
+        step("leave group");
     }
 
     @Override
     public void prepareMasterServices() {
         step("prepare services");
-        positions.get().ifPresent(ServicePositions::lead);
+        positions.get().ifPresent(ServicePositions::startTimer);
     }
 
     @Override
@@ -68,6 +95,6 @@ final class RecordingBroker implements StoreRoleSwitch.Broker {
             failing = Optional.empty();
             throw new IllegalStateException(name + " failed");
         }
-        steps.add(name + " as " + store.getMessageStoreConfig().getBrokerRole());
+        steps.add(name + " as " + store.getMessageStoreConfig().getBrokerRole() + " " + store.getStateMachineVersion());
     }
 }

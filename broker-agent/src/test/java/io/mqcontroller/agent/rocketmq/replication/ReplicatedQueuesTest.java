@@ -3,7 +3,6 @@ package io.mqcontroller.agent.rocketmq.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -11,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -156,7 +156,7 @@ class ReplicatedQueuesTest {
                                 "queue 0 of topic t is a simple queue here and a batch queue on the master; the topic's queue.type or"
                                         + " the broker's storeType differs from the master's"),
                         rocksDb.queues().problem()));
-        assertTrue(group.master().queues().isComparing(rocksDb.id(), rocksDb));
+        assertFalse(group.master().queues().admits(new ReplicatedState.Slave(rocksDb.id(), rocksDb, false, false)));
     }
 
     @Test

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.agent.rocketmq.state.ReplicatedStates;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -200,18 +203,32 @@ public final class StoreReplica implements AutoCloseable {
             store.getDispatcherList().addLast(queues);
         }
         broker = new RecordingBroker(store, () -> services.map(StoreServices::positions));
+        replicateWith(ReplicatedState.NONE);
         roles = new StoreRoleSwitch(store, replication, broker);
         assertTrue(store.load());
         afterLoad.accept(store);
         if (config.isTimerWheelEnable()) {
             services = Optional.of(new StoreServices(store, folder, checkedUntil));
         }
+        services.map(StoreServices::positions).ifPresent(this::replicateWith);
         store.start();
         services.ifPresent(StoreServices::start);
         host.serve(store);
         replication.setLocalBrokerId(id);
         replication.setSyncStateSet(Set.of(id));
         return this;
+    }
+
+    /** Replicates what a store has, and these positions of services. The recording broker stands in for the tables. */
+    public void replicateWith(ReplicatedState positions) {
+        replication.replicateWith(new ReplicatedStates(kind -> switch (kind) {
+            case TABLES -> broker;
+            case QUEUES -> queues();
+            case COMPACTED_TOPICS ->
+                CompactedTopics.of(store).map(ReplicatedState.class::cast).orElse(ReplicatedState.NONE);
+            case CONSUMER_POSITIONS, CLAIMS -> ReplicatedState.NONE;
+            case SERVICE_POSITIONS -> positions;
+        }));
     }
 
     @Override

@@ -37,13 +37,20 @@ class StoreRoleSwitchTest extends StoreScenario {
 
         assertEquals(
                 List.of(
-                        "metadata from none as SLAVE",
-                        "prepare services as SLAVE",
-                        "start services as SYNC_MASTER",
-                        "announce master 2 as SYNC_MASTER"),
+                        "leave role as SLAVE 1",
+                        "before lead as SLAVE 1",
+                        "lead as SLAVE 2",
+                        "prepare services as SLAVE 2",
+                        "start services as SYNC_MASTER 2",
+                        "announce master 2 as SYNC_MASTER 2"),
                 second.broker().takeSteps());
         assertEquals(
-                List.of("stop writing as SYNC_MASTER", "metadata from replica-2 as SLAVE", "announce slave 2 as SLAVE"),
+                List.of(
+                        "leave role as SYNC_MASTER 1",
+                        "stop writing as SYNC_MASTER 1",
+                        "before follow as SLAVE 1",
+                        "follow as SLAVE 2",
+                        "announce slave 2 as SLAVE 2"),
                 first.broker().takeSteps());
     }
 
@@ -69,7 +76,7 @@ class StoreRoleSwitchTest extends StoreScenario {
         assertTrue(((AgentHaClient) second.replication().getHAClient()).isStopped());
         assertEquals(List.of(), first.replication().getConnectionList());
         assertEquals(
-                List.of("metadata from none as SYNC_MASTER", "withdraw as SYNC_MASTER", "stop writing as SYNC_MASTER"),
+                List.of("leave group as SYNC_MASTER 1", "withdraw as SYNC_MASTER 1", "stop writing as SYNC_MASTER 1"),
                 first.broker().takeSteps());
         assertEquals(BrokerRole.SLAVE, first.store().getMessageStoreConfig().getBrokerRole());
     }
@@ -79,13 +86,14 @@ class StoreRoleSwitchTest extends StoreScenario {
         first.leadOn(2);
         second.follow(first, 2);
 
-        assertEquals(List.of("announce master 2 as SYNC_MASTER"), first.broker().takeSteps());
-        assertEquals(List.of("announce slave 2 as SLAVE"), second.broker().takeSteps());
+        assertEquals(
+                List.of("announce master 2 as SYNC_MASTER 2"), first.broker().takeSteps());
+        assertEquals(List.of("announce slave 2 as SLAVE 2"), second.broker().takeSteps());
         assertReplicates(first, second);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"metadata from none", "start services", "announce master 2"})
+    @ValueSource(strings = {"before lead", "lead", "start services", "announce master 2"})
     void aFailedPromotionCanBeRepeated(String step) throws Exception {
         second.broker().failOnceAt(step);
         assertThrows(IllegalStateException.class, () -> second.lead(2, Set.of(2L)));
@@ -96,7 +104,7 @@ class StoreRoleSwitchTest extends StoreScenario {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"metadata from none", "start services", "announce master 2"})
+    @ValueSource(strings = {"before lead", "lead", "start services", "announce master 2"})
     void aReplicaWhosePromotionFailedFollowsTheOldMasterAgain(String step) throws Exception {
         second.broker().failOnceAt(step);
         assertThrows(IllegalStateException.class, () -> second.lead(2, Set.of(2L)));

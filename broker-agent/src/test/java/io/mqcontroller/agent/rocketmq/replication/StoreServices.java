@@ -57,7 +57,6 @@ final class StoreServices {
         set(broker, "timerMessageStore", timer);
         setCheckedUntil(checkedUntil);
         positions = new ServicePositions(broker, store);
-        ((ConfirmedHaService) store.getHaService()).afterTruncation(positions::onTruncation);
         positions.onLoaded();
     }
 
@@ -72,7 +71,7 @@ final class StoreServices {
     }
 
     void close() {
-        positions.follow();
+        positions.stopTimer();
         timer.shutdown();
         IDLE_BROKERS.add(broker);
     }

@@ -1,0 +1,68 @@
+package io.mqcontroller.agent.rocketmq.state;
+
+import io.mqcontroller.agent.spi.SlaveRole;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Takes one kind of broker state through role changes and truncations. {@link ReplicatedStates} calls all kinds in order.
+ *
+ * <p>Role changes come from one thread. A change that fails is repeated from its first step, or followed by another one, so each
+ * step must be safe to repeat. A new epoch of the same master takes no step.
+ */
+public interface ReplicatedState {
+
+    /** For a kind that is switched off. */
+    ReplicatedState NONE = new ReplicatedState() {};
+
+    /** A slave that is connected to this master. A new connection is another object. */
+    record Slave(long brokerId, Object connection, boolean member, boolean learner) {}
+
+    /** Begins each role change. Does not block. */
+    default void leaveRole() {}
+
+    /** Before the commit log stops following its master. */
+    default void beforeLead() throws IOException {}
+
+    /** When the whole commit log is dispatched, and before the first write. */
+    default void lead() throws IOException {}
+
+    /** When all writes have ended, and before the commit log follows this master. */
+    default void beforeFollow(SlaveRole role) {}
+
+    /** When the commit log follows this master. */
+    default void follow(SlaveRole role) {}
+
+    /** Ends the last role of this process. */
+    default void leaveGroup() {
+        leaveRole();
+    }
+
+    /** Runs a truncation of the commit log at this offset, with what this state needs before and after it. From any thread. */
+    default void truncate(long end, Runnable truncation) {
+        truncation.run();
+    }
+
+    /** Why consumers might miss something if this slave became master. */
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
+
+    /** Why this master should be replaced. */
+    default Optional<String> problemAsMaster() {
+        return Optional.empty();
+    }
+
+    /** Whether the slave may count for the SyncStateSet. Does not block. */
+    default boolean admits(Slave slave) {
+        return true;
+    }
+
+    /** Begins a switchover, after the last write: slaves are to have the state as it is now. Does not block. */
+    default void handOver() {}
+
+    /** Whether the slave has the state of the last {@link #handOver}. Does not block. */
+    default boolean isHandedOverTo(long brokerId) {
+        return true;
+    }
+}

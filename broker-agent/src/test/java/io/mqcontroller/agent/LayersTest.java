@@ -89,6 +89,9 @@ class LayersTest {
     void arrowsPointDownwardInTheBinding() {
         List<String> layers = Stream.of(
                         "",
+                        ".process",
+                        ".routes",
+                        ".warmup",
                         ".resend",
                         ".consumers",
                         ".order",
@@ -105,6 +108,7 @@ class LayersTest {
                         ".state",
                         ".peers",
                         ".config",
+                        ".logging",
                         ".compat")
                 .map(name -> ROOT + "rocketmq" + name)
                 .toList();

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.WrittenConfiguration;
+import io.mqcontroller.agent.rocketmq.routes.RouteRegistration;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;

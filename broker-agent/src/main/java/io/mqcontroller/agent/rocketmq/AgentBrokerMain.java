@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityCheck;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
+import io.mqcontroller.agent.rocketmq.process.OutOfMemoryExit;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,6 +4,8 @@ import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
+import io.mqcontroller.agent.rocketmq.tables.SmallFileSync;
 import io.mqcontroller.agent.spi.MasterRole;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
+import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.lang.reflect.Proxy;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.CompanionMain;
+import io.mqcontroller.agent.rocketmq.process.CompanionMain;
 import io.mqcontroller.agent.runtime.PrintingListener;
 import io.mqcontroller.agent.spi.AgentListener;
 import java.io.BufferedReader;

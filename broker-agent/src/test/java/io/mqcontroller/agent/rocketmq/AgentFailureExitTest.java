@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.process.OutOfMemoryExit;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
+import io.mqcontroller.agent.rocketmq.process.OutOfMemoryExit;
 import io.mqcontroller.raft.compatibility.Constants;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.routes;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
  * meanwhile. A name server that is lost together with the master would thus block the promotion, and then the new route.
  */
 @NullMarked
-final class RouteRegistration {
+public final class RouteRegistration {
     private static final int SINGLE_TOPIC_TIMEOUT_MS = 3_000;
 
     private final BrokerController broker;
@@ -42,7 +43,7 @@ final class RouteRegistration {
     /** By name server: the registered address, once those that it replaces are unregistered. */
     private final Map<String, String> completed = new ConcurrentHashMap<>();
 
-    RouteRegistration(
+    public RouteRegistration(
             BrokerController broker,
             BooleanSupplier stopped,
             Function<String, List<String>> replacedBy,
@@ -54,7 +55,7 @@ final class RouteRegistration {
         calls = new NameServerCalls(broker);
     }
 
-    List<RegisterBrokerResult> register(TopicConfigSerializeWrapper topics, boolean oneway) {
+    public List<RegisterBrokerResult> register(TopicConfigSerializeWrapper topics, boolean oneway) {
         BrokerConfig config = broker.getBrokerConfig();
         RegisterBrokerBody content = new RegisterBrokerBody();
         TopicConfigAndMappingSerializeWrapper registered = TopicConfigAndMappingSerializeWrapper.from(topics);
@@ -74,7 +75,7 @@ final class RouteRegistration {
     }
 
     /** Registers one topic, as {@code enableSingleTopicRegister} asks. */
-    void registerAlone(TopicConfig topic) {
+    public void registerAlone(TopicConfig topic) {
         BrokerConfig config = broker.getBrokerConfig();
         TopicConfig permitted = new TopicConfig(topic);
         int allowed = config.getBrokerPermission();

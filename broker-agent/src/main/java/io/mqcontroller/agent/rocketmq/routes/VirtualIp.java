@@ -1,9 +1,10 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.routes;
 
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.kubernetes.MasterService;
 import io.mqcontroller.agent.rocketmq.compat.AbortiveClose;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.MasterAddress;
 import io.mqcontroller.agent.runtime.MovingAddress;
@@ -21,13 +22,13 @@ import org.apache.rocketmq.common.MixAll;
  * Moves the group's virtual IP ({@code masterAddress}) or its Kubernetes Service to this broker and away from it, as the broker's
  * role changes. Without either it does nothing.
  */
-final class VirtualIp implements AutoCloseable {
+public final class VirtualIp implements AutoCloseable {
     private final BrokerController broker;
     private final Supplier<String> ownAddress;
     /** Null: there is none. */
     private final MovingAddress address;
 
-    VirtualIp(BrokerController broker, Supplier<String> ownAddress, AgentConfig config, WritePermit permit) {
+    public VirtualIp(BrokerController broker, Supplier<String> ownAddress, AgentConfig config, WritePermit permit) {
         this.broker = broker;
         this.ownAddress = ownAddress;
         String ownIp = broker.getBrokerConfig().getBrokerIP1();
@@ -54,23 +55,23 @@ final class VirtualIp implements AutoCloseable {
     }
 
     /** Whether masters of this group are known by such an address. */
-    boolean isUsed() {
+    public boolean isUsed() {
         return address != null;
     }
 
-    void start() {
+    public void start() {
         if (address != null) {
             address.start();
         }
     }
 
     /** The broker's address without the virtual IP, which the next master shares. */
-    String ownAddress() {
+    public String ownAddress() {
         return ownAddress.get();
     }
 
     /** Under which the broker registers. */
-    String registeredAddress() {
+    public String registeredAddress() {
         // A demoted master has its slave's id first. Under the shared address, that would remove its successor from the
         // routes.
         return address != null && address.isHeld() && broker.getBrokerConfig().getBrokerId() == MixAll.MASTER_ID
@@ -79,7 +80,7 @@ final class VirtualIp implements AutoCloseable {
     }
 
     /** @param leading null: the broker is a slave */
-    void follow(MasterRole leading) {
+    public void follow(MasterRole leading) {
         if (address == null) {
             return;
         }
@@ -91,7 +92,7 @@ final class VirtualIp implements AutoCloseable {
     }
 
     /** The addresses that a registration under this one replaces, but that a name server would keep. */
-    List<String> replacedBy(String registered) {
+    public List<String> replacedBy(String registered) {
         return address == null || registered.equals(ownAddress.get())
                 ? List.of()
                 : Stream.concat(Stream.of(ownAddress.get()), address.formerAddress().stream())
@@ -106,14 +107,14 @@ final class VirtualIp implements AutoCloseable {
     }
 
     /** The broker has given its role back. */
-    void letGo() {
+    public void letGo() {
         if (address != null) {
             address.letGo();
         }
     }
 
     /** What takes it off the interface, for a broker that was killed; empty if there is nothing to do. */
-    List<String> letGoCommand() {
+    public List<String> letGoCommand() {
         return address == null ? List.of() : address.letGoCommand();
     }
 

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.process;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -17,7 +17,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
  * Starts RocketMQ's proxy in the process of the broker. It serves its clients as a proxy of the cluster, and not of this
  * broker alone: another replica may be master at any time.
  */
-final class ProxyInProcess {
+public final class ProxyInProcess {
     private static final String STARTUP = "org.apache.rocketmq.proxy.ProxyStartup";
     private static final long POLL_MS = 250;
 
@@ -28,7 +28,7 @@ final class ProxyInProcess {
     }
 
     /** @throws IllegalArgumentException if the installation has no proxy */
-    static ProxyInProcess find() {
+    public static ProxyInProcess find() {
         try {
             return new ProxyInProcess(Class.forName(STARTUP).getMethod("main", String[].class));
         } catch (ReflectiveOperationException e) {
@@ -43,7 +43,7 @@ final class ProxyInProcess {
      *
      * @param file its configuration; empty: that of the installation, or its defaults
      */
-    void start(Optional<Path> file, BrokerController broker) throws IOException, InterruptedException {
+    public void start(Optional<Path> file, BrokerController broker) throws IOException, InterruptedException {
         awaitMaster(broker);
         BrokerConfig config = broker.getBrokerConfig();
         Path inHome = Path.of(config.getRocketmqHome(), "conf/rmq-proxy.json");

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.process;
 
 import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.companion.EndReport;
@@ -6,6 +6,8 @@ import io.mqcontroller.agent.companion.LastWill;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
@@ -20,7 +22,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Keeps the process beside this broker told of what is to be done should the broker be killed. */
-final class BrokerCompanion implements AutoCloseable {
+public final class BrokerCompanion implements AutoCloseable {
     /** The next master may be replaced as well. */
     private static final long ASK_AGAIN_MS = 1_000;
 
@@ -35,7 +37,7 @@ final class BrokerCompanion implements AutoCloseable {
     private volatile long askedNanos;
     private volatile boolean stopping;
 
-    BrokerCompanion(
+    public BrokerCompanion(
             BrokerController broker,
             Supplier<String> ownAddress,
             VirtualIp virtualIp,
@@ -75,30 +77,30 @@ final class BrokerCompanion implements AutoCloseable {
     }
 
     /** The file that names the process, so that the next broker with this store finds it. */
-    static Path processFile(BrokerController broker) {
+    public static Path processFile(BrokerController broker) {
         return Path.of(broker.getMessageStoreConfig().getStorePathRootDir(), "companion.pid");
     }
 
     /** Where the broker's clients connect. */
-    static InetSocketAddress port(BrokerController broker) {
+    public static InetSocketAddress port(BrokerController broker) {
         return new InetSocketAddress(
                 broker.getNettyServerConfig().getBindAddress(),
                 broker.getNettyServerConfig().getListenPort());
     }
 
     /** Up to which masterEpoch the broker's write permits were ended because it stood still. */
-    long revokedEpoch() {
+    public long revokedEpoch() {
         return companion.revokedEpoch();
     }
 
     /** Has the last will stay as it is: should the broker be killed while it ends, it was master until then. */
-    void brokerStops() {
+    public void brokerStops() {
         successor = new EndReport(lastWill(masterEpoch().orElse(0)), login);
         stopping = true;
     }
 
     /** The own address of the next master, by the controllers, for a broker that stops. */
-    Optional<String> successor() {
+    public Optional<String> successor() {
         if (!stopping) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.config;
 
 import io.mqcontroller.agent.rocketmq.compat.TlsContexts;
-import io.mqcontroller.agent.rocketmq.config.TlsFiles;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,11 +12,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Applies renewed TLS files to the running broker, and knows when the certificates in use expire. */
 @NullMarked
-final class CertificateRenewal {
+public final class CertificateRenewal {
     private volatile Supplier<Optional<Instant>> expiry = Optional::empty;
 
     /** Needs RocketMQ's ports to exist. */
-    void start(BrokerController broker) {
+    public void start(BrokerController broker) {
         if (!TlsSystemConfig.tlsTestModeEnable) {
             BrokerConfig names = broker.getBrokerConfig();
             expiry = TlsFiles.follow(names.getBrokerClusterName(), names.getBrokerName(), () -> {
@@ -30,7 +30,7 @@ final class CertificateRenewal {
         }
     }
 
-    Optional<Instant> expiry() {
+    public Optional<Instant> expiry() {
         return expiry.get();
     }
 }

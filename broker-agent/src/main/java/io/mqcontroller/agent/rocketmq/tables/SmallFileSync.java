@@ -1,5 +1,6 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.io.IOException;
@@ -7,22 +8,22 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Updates the synced copies of the store's small files each second, and after each role switch. */
-final class SmallFileSync {
+public final class SmallFileSync {
     private final SyncedCopies copies;
     private final ScheduledExecutorService thread;
     /** Belongs to {@link #thread}. */
     private boolean failing;
 
-    SmallFileSync(SyncedCopies copies, ScheduledExecutorService thread) {
+    public SmallFileSync(SyncedCopies copies, ScheduledExecutorService thread) {
         this.copies = copies;
         this.thread = thread;
     }
 
-    void start() {
+    public void start() {
         thread.scheduleWithFixedDelay(AgentFailure.ifBreaks(this::sync, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
     }
 
-    void syncSoon() {
+    public void syncSoon() {
         thread.execute(this::sync);
     }
 

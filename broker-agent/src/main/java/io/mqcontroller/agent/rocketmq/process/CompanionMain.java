@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.process;
 
 import io.mqcontroller.agent.companion.ClientPorts;
 import io.mqcontroller.agent.companion.EndReport;

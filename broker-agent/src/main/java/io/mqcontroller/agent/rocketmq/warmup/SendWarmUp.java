@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.warmup;
 
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,15 +1,13 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.rocketmq.peers.Peer;
-import io.mqcontroller.agent.rocketmq.queues.QueueHost;
-import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Connects the replication of queues to the broker's client and its metadata. */
-record BrokerQueueHost(Supplier<RemotingClient> client, BrokerTables tables) implements QueueHost {
+public record BrokerQueueHost(Supplier<RemotingClient> client, BrokerTables tables) implements QueueHost {
     /** The first response of a master reads two entries of every queue. */
     private static final long TIMEOUT_MS = 5_000;
 

@@ -1,9 +1,7 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
-import io.mqcontroller.agent.rocketmq.forwarding.RoutedBroker;
-import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Presents a RocketMQ broker to the request router. */
 @NullMarked
-record RoutedRocketMq(
+public record RoutedRocketMq(
         BrokerController broker,
         Supplier<String> address,
         Supplier<CommitRule> rule,

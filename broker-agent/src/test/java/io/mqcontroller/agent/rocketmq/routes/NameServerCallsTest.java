@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.routes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

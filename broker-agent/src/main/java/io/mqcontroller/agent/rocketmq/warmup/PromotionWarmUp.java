@@ -1,6 +1,7 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.warmup;
 
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import org.apache.rocketmq.broker.out.BrokerOuterAPI;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param ownLog this broker's commit log, read through its port
  */
 @NullMarked
-record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLog) implements Runnable {
+public record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLog) implements Runnable {
     @Override
     public void run() {
         try {

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.logging;
 
 import io.mqcontroller.agent.spi.AgentListener;
 import org.apache.rocketmq.logging.org.slf4j.Logger;

@@ -1,11 +1,11 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.logging;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Prints why a replica is unfit, once for each cause that lasts. Every slave is unfit for a moment after a role change. For one thread. */
-final class UnfitNotice {
+public final class UnfitNotice {
     private static final long LASTS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Consumer<String> console;
@@ -13,12 +13,12 @@ final class UnfitNotice {
     private Optional<String> printed = Optional.empty();
     private long sinceNanos;
 
-    UnfitNotice(Consumer<String> console) {
+    public UnfitNotice(Consumer<String> console) {
         this.console = console;
     }
 
     /** @param now empty: the replica is fit */
-    void update(Optional<String> now, long nowNanos) {
+    public void update(Optional<String> now, long nowNanos) {
         if (!now.equals(cause)) {
             cause = now;
             sinceNanos = nowNanos;

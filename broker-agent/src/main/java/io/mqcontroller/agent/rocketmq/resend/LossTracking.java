@@ -1,12 +1,11 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.resend;
 
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
-import io.mqcontroller.agent.rocketmq.resend.ResendClient;
-import io.mqcontroller.agent.rocketmq.resend.ResentMessages;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -22,7 +21,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Connects the {@link TruncationService} to a broker, and keeps the broker's {@link AckWatermark} current. */
-final class LossTracking implements AutoCloseable {
+public final class LossTracking implements AutoCloseable {
     private static final long WATERMARK_PERIOD_MS = 100;
 
     private final BrokerController broker;
@@ -35,7 +34,7 @@ final class LossTracking implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-ack-watermark"));
     private boolean failing;
 
-    LossTracking(
+    public LossTracking(
             BrokerController broker,
             Supplier<String> ownAddress,
             ConfirmedHaService replication,
@@ -64,19 +63,19 @@ final class LossTracking implements AutoCloseable {
                 new BrokerLog()));
     }
 
-    TruncationService truncations() {
+    public TruncationService truncations() {
         return truncations;
     }
 
     /** Needs a loaded store, and must precede the broker's first role. */
-    void start() {
+    public void start() {
         updateWatermark();
         timer.scheduleWithFixedDelay(
                 this::updateWatermark, WATERMARK_PERIOD_MS, WATERMARK_PERIOD_MS, TimeUnit.MILLISECONDS);
         truncations.start();
     }
 
-    void removeExpired() {
+    public void removeExpired() {
         replication.savedRanges().removeExpired(Instant.now(), truncations::isDisposable);
     }
 

@@ -1,7 +1,5 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.rocketmq.forwarding.ConsumerNotices;
-import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +14,12 @@ import org.jspecify.annotations.NullMarked;
 
 /** Corrects the requests that the broker sends to its clients. */
 @NullMarked
-final class AgentBroker2Client extends Broker2Client {
+public final class AgentBroker2Client extends Broker2Client {
 
     private final BrokerController broker;
     private final ConsumerNotices notices;
 
-    AgentBroker2Client(BrokerController broker, BooleanSupplier expectsClients) {
+    public AgentBroker2Client(BrokerController broker, BooleanSupplier expectsClients) {
         super(broker);
         this.broker = broker;
         notices = new ConsumerNotices(

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.process;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.mqcontroller.agent.runtime.AgentFailure;
@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
  *
  * <p>It also ends the process at an {@link AgentFailure}.
  */
-final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler {
+public final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler {
     /** The JVM's own. */
     private static final int EXIT_CODE = 3;
 

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq;
+package io.mqcontroller.agent.rocketmq.routes;
 
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.ArrayList;

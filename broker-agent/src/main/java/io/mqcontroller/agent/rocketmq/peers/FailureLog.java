@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.peers;
 
 import java.io.IOException;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,7 +24,9 @@ final class FailureLog {
         this.warning = warning;
     }
 
-    void onFailure(Throwable failure, long nowMs) {
+    void onFailure(Throwable thrown, long nowMs) {
+        Throwable failure =
+                thrown instanceof ExecutionException ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown;
         // Any other type is unexpected, so its name helps.
         String cause = failure instanceof IOException
                 ? Objects.toString(failure.getMessage(), failure.toString())

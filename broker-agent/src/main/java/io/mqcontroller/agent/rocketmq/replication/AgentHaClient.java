@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.peers.JoinPace;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -38,6 +39,9 @@ class AgentHaClient extends WakeableHaClient {
     private static final long STAYS_CONNECTED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long LOOK_MS = 100;
+
+    /** As RocketMQ's own interval between attempts. */
+    private static final long CONNECT_WARNING_MS = 5_000;
 
     /** The master closes the connection of a silent slave. */
     private static final long MAX_PAUSE_MS = 2_000;
@@ -89,9 +93,21 @@ class AgentHaClient extends WakeableHaClient {
         dispensable = groupWritesWithoutThisSlave;
     }
 
-    /** Connects only when the log agrees with the master's; if not, this thread tries again later. */
+    /** RocketMQ warns of each failure, so the quick retries happen here. A client that is stopped has not failed. */
     @Override
     public boolean connectMaster() throws IOException {
+        long beganNanos = System.nanoTime();
+        while (!isStopped() && !connectOnce()) {
+            if (Clock.msSince(beganNanos) >= CONNECT_WARNING_MS) {
+                return false;
+            }
+            waitForRunning(CONNECT_WARNING_MS);
+        }
+        return true;
+    }
+
+    /** Connects only when the log agrees with the master's. */
+    private boolean connectOnce() throws IOException {
         String master = getMasterAddress();
         boolean known = master != null && !master.isEmpty() && getHaMasterAddress() != null;
         return known

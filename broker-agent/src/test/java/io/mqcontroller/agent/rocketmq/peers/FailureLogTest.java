@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class FailureLogTest {
     void theFailuresOfARoleChangeAreNoWarning() {
         failures.onSuccess();
         for (long ms = 0; ms < 2_000; ms += 10) {
-            failures.onFailure(new IOException("not master"), ms);
+            failures.onFailure(new ExecutionException(new IOException("not master")), ms);
         }
         failures.onSuccess();
 

@@ -26,6 +26,7 @@ import io.mqcontroller.raft.core.Entry;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Has committed records take effect outside the replicated state: brokers are told, and the history, log and leader's tasks. */
 final class CommittedRecords {
@@ -200,15 +201,16 @@ final class CommittedRecords {
             }
             return;
         }
-        LOG.info(
-                "event=master_changed group={} master={} masterEpoch={} syncStateSet={} syncStateSetEpoch={} reason={} unclean={}",
-                changed.group(),
-                changed.master().map(Object::toString).orElse("none"),
-                changed.masterEpoch(),
-                changed.syncStateSet().describeMembers(),
-                changed.syncStateSet().epoch(),
-                changed.reason(),
-                changed.unclean());
+        LOG.atLevel(changed.reason().isFailure() || changed.unclean() ? Level.WARN : Level.INFO)
+                .log(
+                        "event=master_changed group={} master={} masterEpoch={} syncStateSet={} syncStateSetEpoch={} reason={} unclean={}",
+                        changed.group(),
+                        changed.master().map(Object::toString).orElse("none"),
+                        changed.masterEpoch(),
+                        changed.syncStateSet().describeMembers(),
+                        changed.syncStateSet().epoch(),
+                        changed.reason(),
+                        changed.unclean());
         observer.onElection(changed.group(), changed.reason(), changed.master(), changed.unclean());
         log.committed().metadata().group(changed.group()).ifPresent(announcer::announce);
         switchOvers.onMasterChanged(changed);

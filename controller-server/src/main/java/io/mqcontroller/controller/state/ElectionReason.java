@@ -17,5 +17,10 @@ public enum ElectionReason {
     /** The live master has stopped taking writes and gave its lease back. */
     MASTER_RESIGNED,
     /** The live master reports that it is unfit. */
-    MASTER_UNFIT
+    MASTER_UNFIT;
+
+    /** Whether the master has just failed, as opposed to a planned change or the end of an outage. */
+    public boolean isFailure() {
+        return this == MASTER_DEAD || this == MASTER_RESTARTED || this == MASTER_UNFIT;
+    }
 }

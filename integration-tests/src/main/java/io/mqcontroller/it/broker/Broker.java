@@ -189,6 +189,11 @@ public final class Broker implements AutoCloseable {
         }
     }
 
+    /** Its log, of this start and those before. */
+    public List<String> logLines() {
+        return log.lines();
+    }
+
     /** Whether this text is in its log, of this start or one before. */
     public boolean hasLogged(String text) {
         return lastLogged(text).isPresent();

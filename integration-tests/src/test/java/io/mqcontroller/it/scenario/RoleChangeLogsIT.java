@@ -1,0 +1,73 @@
+package io.mqcontroller.it.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.load.DirectLoad;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** Checks the warnings of a role change under load, in the logs of the controller and of three brokers. */
+@NullMarked
+class RoleChangeLogsIT {
+
+    /** Ours, and the one of RocketMQ that the agent's retries would repeat. RocketMQ also warns of its own routine work. */
+    private static final Pattern WARNING =
+            Pattern.compile(" (WARN|ERROR) .*(event=|agent: |connect to master .* failed)");
+
+    /** These measure only the machine. */
+    private static final Pattern SLOW_MACHINE = Pattern.compile("responded after \\d+ ms|event=loop_stalled");
+
+    @Test
+    void aPlannedRoleChangeLogsNoWarningAndAFailoverOneForItsCause() {
+        try (ReferenceCluster cluster = ReferenceCluster.startUnsecured(
+                        ReferenceCluster.recommended().longTimeouts().controllers(1));
+                DirectLoad load = DirectLoad.start(cluster.servers())) {
+            TestCluster servers = cluster.servers();
+
+            assertEquals(List.of(), warningsOf(servers, load, () -> {
+                cluster.mqctl("group", "switchover", servers.groupName());
+                servers.awaitAllInSync();
+            }));
+
+            Broker stopped = servers.master();
+            assertEquals(List.of(), warningsOf(servers, load, () -> {
+                Fault.ENDED.strike(stopped);
+                cluster.awaitContinuesWithout(stopped);
+            }));
+            Fault.ENDED.heal(stopped);
+            servers.awaitAllInSync();
+
+            Broker killed = servers.master();
+            List<String> warnings = warningsOf(servers, load, () -> {
+                Fault.KILLED.strike(killed);
+                cluster.awaitContinuesWithout(killed);
+            });
+            assertEquals(1, warnings.size(), warnings::toString);
+            assertTrue(warnings.get(0).matches(".*event=master_changed .* reason=MASTER_DEAD .*"), warnings::toString);
+        }
+    }
+
+    private static List<String> warningsOf(TestCluster servers, DirectLoad load, Runnable roleChange) {
+        List<String> before = warnings(servers);
+        roleChange.run();
+        load.awaitAcknowledgedBy(servers.master(), System.currentTimeMillis());
+        return warnings(servers).stream().filter(line -> !before.contains(line)).toList();
+    }
+
+    private static List<String> warnings(TestCluster servers) {
+        return Stream.concat(
+                        servers.controllers().nodes().stream().flatMap(node -> node.process().lines().stream()),
+                        servers.brokers().stream().flatMap(broker -> broker.logLines().stream()))
+                .filter(line -> WARNING.matcher(line).find()
+                        && !SLOW_MACHINE.matcher(line).find())
+                .toList();
+    }
+}

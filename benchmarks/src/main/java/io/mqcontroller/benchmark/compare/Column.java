@@ -1,14 +1,14 @@
 package io.mqcontroller.benchmark.compare;
 
-/** Names one cluster of a comparison, which is a column of its tables. */
-record Column(ComparedSystem system, ComparedSize size) {
+/** Names one cluster of a comparison, and the sends a second of its default producer. */
+record Column(ComparedSystem system, ComparedSize size, int rate) {
 
     String title() {
-        return system.title + (size == ComparedSize.NEW ? "" : ", " + size);
+        return system.title + (size == ComparedSize.NEW ? "" : ", " + size) + ", " + rate + " sends/s";
     }
 
     @Override
     public String toString() {
-        return system + (size == ComparedSize.NEW ? "" : "-" + size);
+        return system + (size == ComparedSize.NEW ? "" : "-" + size) + "-" + rate;
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /** Collects the runs, and renders their medians and their worst figures as Markdown. */
@@ -14,17 +13,11 @@ final class DisruptionTable {
 
     private record Figure(Column column, String row, double value) {}
 
-    private final int plannedRuns;
-
     /** Read by the shutdown hook of an interrupted run, as are the other lists. */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
 
     private final List<Figure> figures = new CopyOnWriteArrayList<>();
     private final List<String> remarks = new CopyOnWriteArrayList<>();
-
-    DisruptionTable(int plannedRuns) {
-        this.plannedRuns = plannedRuns;
-    }
 
     void add(Column column, ComparedEvent event, Disruption disruption) {
         runs.add(new Run(column, event, disruption));
@@ -40,8 +33,7 @@ final class DisruptionTable {
     }
 
     String markdown() {
-        return disruptions("median", DisruptionTable::median)
-                + disruptions("worst", sorted -> sorted[sorted.length - 1])
+        return disruptions()
                 + table("median", figures.stream().map(Figure::row).distinct().toList(), this::figureCell)
                 + String.join("", remarks);
     }
@@ -50,16 +42,36 @@ final class DisruptionTable {
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
-    private String disruptions(String title, ToDoubleFunction<double[]> statistic) {
-        return table(
-                "pause, consumer's delay, failed sends (" + title + " of " + plannedRuns + ")",
-                runs.stream()
-                        .map(Run::event)
-                        .distinct()
-                        .sorted()
-                        .map(event -> event.title)
-                        .toList(),
-                (column, event) -> disruptionCell(column, event, statistic));
+    private String disruptions() {
+        StringBuilder text = new StringBuilder(
+                "| cluster | event | runs | median pause | worst pause | median delay | worst delay | failed sends in all runs |\n"
+                        + "| --- | --- |" + " ---: |".repeat(6) + "\n");
+        for (Column column : runs.stream().map(Run::column).distinct().toList()) {
+            for (ComparedEvent event : ComparedEvent.values()) {
+                List<Disruption> measured = runs.stream()
+                        .filter(run -> run.column.equals(column) && run.event == event)
+                        .map(Run::disruption)
+                        .toList();
+                if (!measured.isEmpty()) {
+                    text.append(String.format(
+                            Locale.ROOT,
+                            "| %s | %s | %d | %s | %s | %d |\n",
+                            column.title(),
+                            event.title,
+                            measured.size(),
+                            medianAndWorst(measured, Disruption::pauseMs),
+                            medianAndWorst(measured, Disruption::delayMs),
+                            measured.stream().mapToLong(Disruption::failedSends).sum()));
+                }
+            }
+        }
+        return text + "\n";
+    }
+
+    private static String medianAndWorst(List<Disruption> measured, ToLongFunction<Disruption> ms) {
+        double[] sorted =
+                measured.stream().mapToLong(ms).sorted().asDoubleStream().toArray();
+        return String.format(Locale.ROOT, "%.2f s | %.2f s", median(sorted) / 1_000, sorted[sorted.length - 1] / 1_000);
     }
 
     private String table(String title, List<String> rows, BiFunction<Column, String, String> cell) {
@@ -87,24 +99,5 @@ final class DisruptionTable {
         return sorted.length == 0
                 ? "not run"
                 : String.format(Locale.ROOT, sorted[0] < 100 ? "%.2f" : "%.0f", median(sorted));
-    }
-
-    private String disruptionCell(Column column, String event, ToDoubleFunction<double[]> statistic) {
-        List<Disruption> measured = runs.stream()
-                .filter(run -> run.column.equals(column) && run.event.title.equals(event))
-                .map(Run::disruption)
-                .toList();
-        if (measured.isEmpty()) {
-            return "not run";
-        }
-        ToDoubleFunction<ToLongFunction<Disruption>> of = figure -> statistic.applyAsDouble(
-                measured.stream().mapToLong(figure).sorted().asDoubleStream().toArray());
-        return String.format(
-                Locale.ROOT,
-                "%.2f s, %.2f s, %.0f%s",
-                of.applyAsDouble(Disruption::pauseMs) / 1_000,
-                of.applyAsDouble(Disruption::delayMs) / 1_000,
-                of.applyAsDouble(Disruption::failedSends),
-                measured.size() == plannedRuns ? "" : " (" + measured.size() + " of " + plannedRuns + " runs)");
     }
 }

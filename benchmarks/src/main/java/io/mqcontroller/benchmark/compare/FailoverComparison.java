@@ -27,7 +27,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs {@code benchmarks/failover compare}: starts one cluster per system and size, measures the events, and prints the tables. */
+/** Runs {@code benchmarks/failover compare}: starts one cluster per system, size and rate, measures the events, and prints the tables. */
 @Command(
         name = "benchmarks/failover compare",
         sortOptions = false,
@@ -62,8 +62,12 @@ public final class FailoverComparison implements Callable<Integer> {
     @Option(names = "--clients", description = "The clients of the crowd, in place of the size's own number.")
     private @Nullable Integer crowdSize;
 
-    @Option(names = "--rate", description = "Sends a second of the default producer: ${DEFAULT-VALUE}.")
-    private int rate = 20;
+    @Option(
+            names = "--rate",
+            split = ",",
+            paramLabel = "RATE",
+            description = "Sends a second of the default producer; 20 by default.")
+    private List<Integer> rates = List.of(20);
 
     @Option(
             names = "--jvm",
@@ -117,7 +121,11 @@ public final class FailoverComparison implements Callable<Integer> {
     /** The exit code: 1 if a system could not be measured, or lost an acknowledged message. */
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (runs < 1 || rate < 1 || minutes <= 0 || systems.isEmpty() || events.isEmpty()) {
+        if (runs < 1
+                || rates.stream().anyMatch(rate -> rate < 1)
+                || minutes <= 0
+                || systems.isEmpty()
+                || events.isEmpty()) {
             System.err.println(
                     "nothing to measure: give --runs, --rate and --minutes above 0, and at least one system and event");
             return CommandLine.ExitCode.USAGE;
@@ -126,14 +134,16 @@ public final class FailoverComparison implements Callable<Integer> {
         if (classArchives) {
             StartupArchives.use();
         }
-        DisruptionTable table = new DisruptionTable(runs);
+        DisruptionTable table = new DisruptionTable();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(table)));
         boolean passed = true;
         try (Network network = events.contains(ComparedEvent.SLAVE_PARTITIONED) ? Network.open() : null) {
             for (ComparedSystem system : EnumSet.copyOf(systems)) {
                 for (ComparedSize size : EnumSet.copyOf(sizes)) {
                     if (system != ComparedSystem.DLEDGER || size == ComparedSize.NEW) {
-                        passed &= !exiting && attempt(new Column(system, size), network, table);
+                        for (int rate : rates) {
+                            passed &= !exiting && attempt(new Column(system, size, rate), network, table);
+                        }
                     }
                 }
             }
@@ -178,7 +188,7 @@ public final class FailoverComparison implements Callable<Integer> {
         System.out.println(column + " runs in " + group.folder());
         group.prepare();
         boolean complete;
-        try (PacedProducer producer = new PacedProducer(group, rate)) {
+        try (PacedProducer producer = new PacedProducer(group, column.rate())) {
             int clients = Objects.requireNonNullElse(crowdSize, column.size().clients);
             try (ClientCrowd crowd =
                     clients <= 0 ? null : ClientCrowd.start(group.driver(), group.brokers(), clients)) {

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 class DisruptionTableTest {
 
-    private static final Column APACHE = new Column(ComparedSystem.APACHE, ComparedSize.NEW);
-    private static final Column DLEDGER = new Column(ComparedSystem.DLEDGER, ComparedSize.NEW);
+    private static final Column APACHE = new Column(ComparedSystem.APACHE, ComparedSize.NEW, 20);
+    private static final Column DLEDGER = new Column(ComparedSystem.DLEDGER, ComparedSize.NEW, 20);
 
     @Test
     void showsMediansWorstRunsAndMissingRuns() {
-        DisruptionTable table = new DisruptionTable(3);
+        DisruptionTable table = new DisruptionTable();
         table.add(APACHE, ComparedEvent.SWITCHOVER, new Disruption(900, 30, Map.of("a", 1L)));
         table.add(APACHE, ComparedEvent.SWITCHOVER, new Disruption(100, 30, Map.of("a", 3L, "b", 4L)));
         table.add(APACHE, ComparedEvent.SWITCHOVER, new Disruption(200, 30, Map.of()));
@@ -23,21 +23,16 @@ class DisruptionTableTest {
 
         assertEquals(
                 """
-                | pause, consumer's delay, failed sends (median of 3) | Apache's controller | DLedger mode |
-                | --- | ---: | ---: |
-                | a slave hangs | not run | 0.07 s, 0.03 s, 0 (1 of 3 runs) |
-                | switchover | 0.20 s, 0.03 s, 1 | not run |
+                | cluster | event | runs | median pause | worst pause | median delay | worst delay | failed sends in all runs |
+                | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |
+                | Apache's controller, 20 sends/s | switchover | 3 | 0.20 s | 0.90 s | 0.03 s | 0.03 s | 8 |
+                | DLedger mode, 20 sends/s | a slave hangs | 1 | 0.07 s | 0.07 s | 0.03 s | 0.03 s | 0 |
 
-                | pause, consumer's delay, failed sends (worst of 3) | Apache's controller | DLedger mode |
-                | --- | ---: | ---: |
-                | a slave hangs | not run | 0.07 s, 0.03 s, 0 (1 of 3 runs) |
-                | switchover | 0.90 s, 0.03 s, 7 | not run |
-
-                | median | Apache's controller | DLedger mode |
+                | median | Apache's controller, 20 sends/s | DLedger mode, 20 sends/s |
                 | --- | ---: | ---: |
                 | start, s | 3.50 | not run |
 
-                - DLedger mode: incomplete
+                - DLedger mode, 20 sends/s: incomplete
                 """,
                 table.markdown());
     }

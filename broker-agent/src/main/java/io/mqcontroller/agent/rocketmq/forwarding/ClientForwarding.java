@@ -91,8 +91,7 @@ public final class ClientForwarding {
         CompletableFuture<Void> turn = sessions.turnOf(client.channel());
         if (kind.isPoll() && !turn.isDone()) {
             // A role change wakes all polls, and each would open a connection. One that has waited for long gets an
-            // empty
-            // response, because the master's own wait would exceed the client's timeout.
+            // empty response, because the master's own wait would exceed the client's timeout.
             long forwardUntilMs = nowMs.getAsLong() + Relay.HOLD_MS;
             return turn.thenApply(begun -> nowMs.getAsLong() < forwardUntilMs)
                     .completeOnTimeout(

@@ -5,7 +5,7 @@ all:
   vars:
     ansible_user: root
     ansible_pipelining: true
-    mqcontroller_archive: mqcontroller-0.4.0.tar.gz
+    mqcontroller_archive: mqcontroller-0.5.0.tar.gz
     mqcontroller_rocketmq_archive: https://archive.apache.org/dist/rocketmq/5.5.1/rocketmq-all-5.5.1-bin-release.zip
   hosts:
     10.0.0.1: {mqcontroller_zone: a}

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A guarantee in {@code docs/security.md} must not outlive its test. */
-class SecurityPageTest {
+/** A guarantee in {@code docs/invariants.md} must not outlive its test. */
+class InvariantsPageTest {
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT))(?:#(\\w+))?`");
 
     @Test
@@ -29,7 +29,7 @@ class SecurityPageTest {
             }
         }
         List<MatchResult> named = NAMED_TEST
-                .matcher(Files.readString(Path.of("../docs/security.md")))
+                .matcher(Files.readString(Path.of("../docs/invariants.md")))
                 .results()
                 .toList();
         List<String> missing = new ArrayList<>();

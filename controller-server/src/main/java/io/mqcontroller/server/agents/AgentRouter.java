@@ -89,6 +89,7 @@ final class AgentRouter {
         this.truncations = truncations;
         this.version = version;
         this.maxSlaves = maxSlaves;
+        AgentRequests.prepare();
     }
 
     AgentRequests requestsOf(ConnectionId connection, ClientHello hello, Caller caller) {

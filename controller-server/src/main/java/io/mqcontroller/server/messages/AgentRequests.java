@@ -28,6 +28,7 @@ import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
 import io.mqcontroller.proto.controller.AssessmentOptions;
@@ -43,6 +44,7 @@ import io.mqcontroller.proto.controller.HeartbeatRequest;
 import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
+import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
@@ -77,6 +79,15 @@ public final class AgentRequests {
         this.tool = tool;
         this.remote = remote;
         this.maxSlaves = maxSlaves;
+    }
+
+    /** Loads protobuf's reflection, which would otherwise block an event loop at a new leader's first heartbeat. */
+    public static void prepare() {
+        new StatusBounds()
+                .bound(AgentStatus.newBuilder()
+                        .setZone("any")
+                        .addSlaves(SlaveStatus.getDefaultInstance())
+                        .build());
     }
 
     public boolean isTool() {

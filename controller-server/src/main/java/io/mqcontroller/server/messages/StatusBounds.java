@@ -19,7 +19,7 @@ final class StatusBounds {
     private static final int MAX_TEXTS = 8;
     private static final int MAX_ELEMENTS = 100;
 
-    // Reflection is too slow for each heartbeat, but all apart from a few numbers hardly ever changes.
+    // Most of a status hardly ever changes, so it is bounded once instead of with each heartbeat.
     private AgentStatus lastSteady = AgentStatus.getDefaultInstance();
     private AgentStatus lastBounded = lastSteady;
 

@@ -36,7 +36,6 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
     /** Size of the history: more than an operator reads, and less than a megabyte. */
     private static final int MAX_EVENTS = 2_000;
 
-    private final ControllerSettings settings;
     private final ControllerObserver observer;
     private final LongSupplier monotonicMs;
     private final FaultHandler faults;
@@ -65,7 +64,6 @@ public final class ControllerLoop implements AutoCloseable, LoopService.EventQue
             ControllerObserver observer,
             LongSupplier monotonicMs,
             FaultHandler faults) {
-        this.settings = settings;
         this.observer = observer;
         this.monotonicMs = monotonicMs;
         this.faults = faults;

@@ -25,7 +25,6 @@ public final class StoreRoleSwitch {
 
     private final DefaultMessageStore store;
     private final ConfirmedHaService replication;
-
     private final Broker broker;
     /** On a master: the end of its log when its disk was last found to take writes. */
     private volatile long readableUntil = NOTHING_WRITTEN;

@@ -1,0 +1,60 @@
+package io.mqcontroller.it.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.it.process.Checkout;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that the READMEs quote the table in {@code docs/failover.md}: an event's medians at the light and the heavy load. */
+class PublishedPausesTest {
+    private static final Pattern DECIMAL = Pattern.compile("\\d+\\.\\d+");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    the master is killed | median pause | producer's pause when the master is killed        | Master 被杀死时生产者的中断
+                    the master is killed | median delay | push consumer's further delay after that kill     | 此时 Push 消费者的额外延迟
+                    the master hangs     | median pause | producer's pause when the master hangs            | Master 卡死时生产者的中断
+                    switchover           | median pause | producer's pause in a planned switchover          | 计划内切换时生产者的中断
+                    a slave hangs        | median pause | producer's pause when a slave hangs, with all-ack | 使用 all-ack 且 Slave 卡死时生产者的中断
+                    """)
+    void aRowOfTheReadmeHasTheMeasuredFigures(String event, String column, String english, String chinese)
+            throws IOException {
+        int index = rows("docs/failover.md", "event").get(0).indexOf(column);
+        List<String> measured = rows("docs/failover.md", event).stream()
+                .map(row -> new BigDecimal(row.get(index)).setScale(1, RoundingMode.HALF_UP))
+                .map(BigDecimal::toString)
+                .toList();
+
+        assertEquals(measured, figuresWithTheAgent("README.md", english));
+        assertEquals(measured, figuresWithTheAgent("README.zh-CN.md", chinese));
+    }
+
+    private static List<String> figuresWithTheAgent(String page, String label) throws IOException {
+        List<String> row = rows(page, label).get(0);
+        return DECIMAL.matcher(row.get(row.size() - 1))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private static List<List<String>> rows(String page, String firstCell) throws IOException {
+        return Files.readAllLines(Checkout.root().resolve(page)).stream()
+                .filter(line -> line.startsWith("| " + firstCell + " |"))
+                .map(line -> Stream.of(line.substring(1).split("\\|"))
+                        .map(String::strip)
+                        .toList())
+                .toList();
+    }
+}

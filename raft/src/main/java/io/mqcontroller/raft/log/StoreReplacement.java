@@ -45,7 +45,7 @@ final class StoreReplacement {
     void remember(RocksLogStore store) throws IOException {
         String number = store.incarnation() + "\n";
         if (!Files.exists(incarnation) || !Files.readString(incarnation).equals(number)) {
-            FileSync.replace(incarnation, (number).getBytes(StandardCharsets.UTF_8));
+            FileSync.replace(incarnation, number.getBytes(StandardCharsets.UTF_8));
         }
     }
 

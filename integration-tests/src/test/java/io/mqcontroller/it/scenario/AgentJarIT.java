@@ -36,7 +36,9 @@ class AgentJarIT {
                 new TreeSet<>(List.of(
                         "io.mqcontroller.proto.config",
                         "io.mqcontroller.proto.controller",
-                        "io.mqcontroller.proto.frame")),
+                        "io.mqcontroller.proto.files",
+                        "io.mqcontroller.proto.frame",
+                        "io.mqcontroller.proto.log")),
                 packages);
     }
 }

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the warnings of a role change under load, in the logs of the controller and of three brokers. */
 @NullMarked
+@Tag("exclusive") // Beside another cluster, forwarded sends time out, which deserves its warning.
 class RoleChangeLogsIT {
 
     /** Ours, and the one of RocketMQ that the agent's retries would repeat. RocketMQ also warns of its own routine work. */

@@ -31,7 +31,7 @@ public final class Settings {
             ValueType.text("1 to 128 letters, digits, dots, dashes and underscores", "[A-Za-z0-9._-]{1,128}"),
             "",
             SAME_ON_ALL,
-            "Name of the controller cluster. Members and stores of another" + " cluster are rejected.",
+            "Name of the controller cluster. Members and stores of another cluster are rejected.",
             REQUIRED);
     public static final Setting<String> TOKEN = KEYS.add(
             "controllerClusterToken",
@@ -97,7 +97,7 @@ public final class Settings {
             ControllerTypes.zones(),
             "",
             SAME_ON_ALL,
-            "The zone of each controller." + " It is used only to report whether groups survive a lost zone.");
+            "The zone of each controller. It is used only to report whether groups survive a lost zone.");
     public static final Setting<String> BIND = KEYS.add(
             "bindAddress",
             ValueType.text("an address of this machine", "\\S{1,255}"),

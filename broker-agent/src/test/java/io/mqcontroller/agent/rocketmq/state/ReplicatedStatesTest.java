@@ -58,7 +58,7 @@ class ReplicatedStatesTest {
 
         assertEquals(List.of("inside " + BACKWARD), truncations);
         Set<String> backward = Set.of("leaveRole", "leaveGroup", "beforeFollow", "truncate", "admits", "handOver");
-        // By reflection, so that a step which the list forgets to pass on fails here.
+        // By reflection, so that a step which the list does not forward fails here.
         for (Method step : ReplicatedState.class.getMethods()) {
             assertEquals(
                     backward.contains(step.getName()) ? BACKWARD : FORWARD,

@@ -1,5 +1,6 @@
 package io.mqcontroller.proto.config;
 
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,7 +13,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Setting<T>(
-        String name, ValueType<T> type, String defaultText, Scope scope, String doc, Set<Trait> traits) {
+        String name,
+        ValueType<T> type,
+        String defaultText,
+        Optional<T> defaultValue,
+        Scope scope,
+        String doc,
+        Set<Trait> traits) {
 
     /** Says whether all controllers, or all replicas of a group, must have the same value. */
     public enum Scope {

@@ -2,6 +2,7 @@ package io.mqcontroller.proto.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +19,8 @@ public final class SettingTable {
             Setting.Scope scope,
             String doc,
             Setting.Trait... traits) {
-        Setting<T> setting = new Setting<>(name, type, defaultText, scope, doc, Set.of(traits));
+        Optional<T> defaultValue = defaultText.isEmpty() ? Optional.empty() : Optional.of(type.parse(defaultText));
+        Setting<T> setting = new Setting<>(name, type, defaultText, defaultValue, scope, doc, Set.of(traits));
         settings.add(setting);
         return setting;
     }

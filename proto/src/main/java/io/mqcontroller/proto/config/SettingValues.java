@@ -33,9 +33,7 @@ public final class SettingValues {
     @SuppressWarnings("unchecked") // Only a value of the setting's type gets in.
     public <T> Optional<T> find(Setting<T> setting) {
         T value = (T) given.get(setting.name());
-        return value != null || setting.defaultText().isEmpty()
-                ? Optional.ofNullable(value)
-                : Optional.of(setting.type().parse(setting.defaultText()));
+        return value == null ? setting.defaultValue() : Optional.of(value);
     }
 
     /** For a setting that is required, or has a default. */

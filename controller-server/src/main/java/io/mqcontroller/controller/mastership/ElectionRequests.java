@@ -33,7 +33,6 @@ public final class ElectionRequests {
     /** A new master may ask for an election before it has heard that it was elected. */
     private static final long CROSSING_MS = 1_000;
 
-    private final long heartbeatWaitMs;
     private final LoopClock clock;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
@@ -46,7 +45,6 @@ public final class ElectionRequests {
             ReplicaLiveness liveness,
             Elections elections,
             ControllerObserver observer) {
-        heartbeatWaitMs = HEARTBEAT_WAIT_MS;
         this.clock = clock;
         this.log = log;
         this.liveness = liveness;
@@ -60,7 +58,7 @@ public final class ElectionRequests {
 
     /** Elects a master for this group, the one that {@code request} names, and answers when the election is committed. */
     public void elect(BrokerGroup group, ControllerService.ElectMaster request, Consumer<Reply<Elected>> answer) {
-        attempt(group, new Request(group.key(), request, answer, clock.nowMs() + heartbeatWaitMs));
+        attempt(group, new Request(group.key(), request, answer, clock.nowMs() + HEARTBEAT_WAIT_MS));
     }
 
     private void attemptAgain(Request request) {

@@ -130,10 +130,8 @@ public final class BrokerTables implements ReplicatedState {
     }
 
     @Override
-    public synchronized void beforeLead() {
-        endCopy(null);
-        copy = null;
-        offsets.resets().activate();
+    public void beforeLead() {
+        stopFollowing();
     }
 
     @Override
@@ -148,7 +146,13 @@ public final class BrokerTables implements ReplicatedState {
 
     @Override
     public void leaveGroup() {
-        beforeLead();
+        stopFollowing();
+    }
+
+    private synchronized void stopFollowing() {
+        endCopy(null);
+        copy = null;
+        offsets.resets().activate();
     }
 
     /** @param nextMaster null: this broker */

@@ -9,13 +9,14 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.load.DirectLoad;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the warnings of a role change under load, in the logs of the controller and of three brokers. */
+/** Checks what the controller and three brokers log at a role change under load, and while one is overdue. */
 @NullMarked
 @Tag("exclusive") // Beside another cluster, forwarded sends time out, which deserves its warning.
 class RoleChangeLogsIT {
@@ -26,6 +27,9 @@ class RoleChangeLogsIT {
 
     /** These measure only the machine. */
     private static final Pattern SLOW_MACHINE = Pattern.compile("responded after \\d+ ms|event=loop_stalled");
+
+    /** RocketMQ logs a dozen lines for each. A slave's loops together retry 60 times a second. */
+    private static final int MAX_CONNECTS_PER_S = 8;
 
     @Test
     void aPlannedRoleChangeLogsNoWarningAndAFailoverOneForItsCause() {
@@ -55,6 +59,38 @@ class RoleChangeLogsIT {
             assertEquals(1, warnings.size(), warnings::toString);
             assertTrue(warnings.get(0).matches(".*event=master_changed .* reason=MASTER_DEAD .*"), warnings::toString);
         }
+    }
+
+    @Test
+    void aSlaveOfADeadMasterDoesNotFloodItsLog() throws InterruptedException {
+        try (TestCluster servers = TestCluster.of("dead-master")
+                .recommended()
+                .longTimeouts()
+                .controllers(1)
+                .start()) {
+            Broker master = servers.master();
+            Broker slave = servers.brokers().stream()
+                    .filter(broker -> broker != master)
+                    .findFirst()
+                    .orElseThrow();
+            servers.controllers().killAll();
+            Fault.KILLED.strike(master);
+            servers.await("the slave warns of the outage", 60, () -> count(slave, "keeps failing") > 0);
+
+            String connect = "begin to connect remote host[" + master.address() + "]";
+            long beganNanos = System.nanoTime();
+            long before = count(slave, connect);
+            TimeUnit.SECONDS.sleep(10);
+            long connects = count(slave, connect) - before;
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
+            assertTrue(
+                    connects > 0 && connects <= MAX_CONNECTS_PER_S * seconds,
+                    connects + " connections in " + seconds + " s");
+        }
+    }
+
+    private static long count(Broker broker, String text) {
+        return broker.logLines().stream().filter(line -> line.contains(text)).count();
     }
 
     private static List<String> warningsOf(TestCluster servers, DirectLoad load, Runnable roleChange) {

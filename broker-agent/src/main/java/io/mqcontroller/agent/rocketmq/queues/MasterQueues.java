@@ -3,7 +3,9 @@ package io.mqcontroller.agent.rocketmq.queues;
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.ReconnectPace;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.DataInput;
 import java.io.IOException;
 import java.util.List;
@@ -11,7 +13,12 @@ import java.util.Optional;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Requests the states and entries of a master's queues. Each call blocks. */
-record MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId) implements RebuildPlan.Source {
+record MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId, ReconnectPace pace)
+        implements RebuildPlan.Source {
+    MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId) {
+        this(host, address, group, slaveId, new ReconnectPace(Clock::monotonicMs));
+    }
+
     /** Empty: the master does not replicate its queues. */
     Optional<QueueProtocol.States> states(QueueProtocol.StatesRequest request) throws Exception {
         RemotingCommand response = call(AgentRequest.QUEUE_STATES, request::write);
@@ -30,7 +37,7 @@ record MasterQueues(QueueHost host, String address, GroupIdentity group, long sl
     private RemotingCommand call(AgentRequest kind, QueueProtocol.Part body) throws Exception {
         RemotingCommand request = group.request(kind.code());
         request.setBody(QueueProtocol.encode(body));
-        return host.call(address, request);
+        return pace.attempt(() -> host.call(address, request));
     }
 
     private DataInput bodyOf(RemotingCommand response) throws IOException {

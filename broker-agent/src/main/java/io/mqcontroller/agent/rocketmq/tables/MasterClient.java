@@ -3,7 +3,9 @@ package io.mqcontroller.agent.rocketmq.tables;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.ReconnectPace;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
@@ -19,21 +21,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends a slave's requests for broker metadata to its master, and tells whether that master's commit log is arriving. */
 @NullMarked
-record MasterClient(BrokerController broker, String address) {
+record MasterClient(BrokerController broker, String address, ReconnectPace pace) {
     /** Marks the requests of an agent that replicates tables by entries. */
     static final String FOLLOWS_ENTRIES = "followsEntries";
     /** Longer than a response waits for a change. */
     private static final long TIMEOUT_MS = 5_000;
 
+    MasterClient(BrokerController broker, String address) {
+        this(broker, address, new ReconnectPace(Clock::monotonicMs));
+    }
+
     RemotingCommand call(AgentRequest kind, byte[] body) throws IOException, InterruptedException {
         RemotingCommand request = GroupIdentity.of(broker.getBrokerConfig()).request(kind.code());
         request.addExtField(FOLLOWS_ENTRIES, "true");
         request.setBody(body);
-        return peer().call(request);
+        return send(request);
     }
 
     byte[] fetch(int code, @Nullable CommandCustomHeader header) throws IOException, InterruptedException {
-        return peer().fetch(RemotingCommand.createRequestCommand(code, header));
+        return Peer.bodyOf(address, send(RemotingCommand.createRequestCommand(code, header)));
     }
 
     long logEnd() throws IOException, InterruptedException {
@@ -57,7 +63,8 @@ record MasterClient(BrokerController broker, String address) {
                         && address.equals(client.getMasterAddress()));
     }
 
-    private Peer peer() {
-        return new Peer(broker.getBrokerOuterAPI().getRemotingClient(), address, TIMEOUT_MS);
+    private RemotingCommand send(RemotingCommand request) throws IOException, InterruptedException {
+        Peer master = new Peer(broker.getBrokerOuterAPI().getRemotingClient(), address, TIMEOUT_MS);
+        return pace.attempt(() -> master.call(request));
     }
 }

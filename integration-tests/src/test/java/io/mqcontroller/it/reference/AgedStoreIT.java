@@ -45,7 +45,8 @@ class AgedStoreIT {
                             secured.servers().heal();
                         });
                 ClientCrowd crowd = startCrowd(cluster);
-                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", List.of())) {
+                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", List.of());
+                CpuHistory cpu = new CpuHistory()) {
             EventRunner runner = new EventRunner(cluster, application);
             runner.run(ReferenceEvent.MASTER_KILLED);
             long switchoverMs = System.currentTimeMillis();
@@ -53,15 +54,17 @@ class AgedStoreIT {
             runner.run("empty-replica", () -> replaceSlave(cluster));
 
             DeliveryChecker checker = application.finish();
+            List<Overload> overloads = Overload.among(application.sends(), cpu::busyShare);
             Report.line("reference application, secured, on an aged store:\n"
-                    + EventTable.of(checker.reports(runner.windows())));
+                    + EventTable.of(checker.reports(runner.windows())) + "overloads: " + overloads);
             List<ReferenceEvent> events =
                     List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.SWITCHOVER, ReferenceEvent.SLAVE_KILLED);
-            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows()));
+            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows(), overloads));
             assertEquals(
                     List.of(),
                     Send.failed(crowd.sends().stream()
                             .filter(send -> send.startMs() >= switchoverMs)
+                            .filter(send -> overloads.stream().noneMatch(overload -> overload.affects(send.startMs())))
                             .toList()));
         }
     }

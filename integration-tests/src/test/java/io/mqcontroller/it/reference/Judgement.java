@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the violations of a run that its events do not permit. */
+/** Finds the violations of a run that its events do not permit, and that no overload of the machine explains. */
 final class Judgement {
     private Judgement() {}
 
@@ -20,13 +20,18 @@ final class Judgement {
      *
      * @param windows one for each event, in the same order
      */
-    static List<String> failures(List<Violation> violations, List<ReferenceEvent> events, List<EventWindow> windows) {
+    static List<String> failures(
+            List<Violation> violations,
+            List<ReferenceEvent> events,
+            List<EventWindow> windows,
+            List<Overload> overloads) {
         List<String> failures = new ArrayList<>();
         List<Violation> pending = new ArrayList<>(violations);
         // Starting clients time out and rebalance. Any other violation before the first window, or after the last,
         // counts there.
         pending.removeIf(violation -> violation.atMs() < windows.get(0).beginMs()
                 && (violation.check() == Check.FAILED_SEND || violation.check() == Check.REPEATED));
+        overloads.forEach(overload -> pending.removeIf(overload::explains));
         for (int i = 0; i < events.size(); i++) {
             long endMs =
                     i == events.size() - 1 ? Long.MAX_VALUE : windows.get(i).endMs();

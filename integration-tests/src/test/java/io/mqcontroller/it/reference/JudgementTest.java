@@ -38,11 +38,17 @@ class JudgementTest {
         assertTrue(fails(Check.LOST, "SYNC-1", 350));
     }
 
-    private static boolean fails(Check check, String key, long atMs) {
+    @Test
+    void anOverloadExcusesAFailedSend() {
+        assertFalse(fails(Check.FAILED_SEND, "SYNC-1", 151, new Overload(140, 190, 1)));
+    }
+
+    private static boolean fails(Check check, String key, long atMs, Overload... overloads) {
         return !Judgement.failures(
                         List.of(new Violation(check, key, atMs, "doctored")),
                         List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.NO_FAULT),
-                        List.of(new EventWindow("killed", 100, 150, 200), new EventWindow("none", 200, 250, 300)))
+                        List.of(new EventWindow("killed", 100, 150, 200), new EventWindow("none", 200, 250, 300)),
+                        List.of(overloads))
                 .isEmpty();
     }
 }

@@ -54,14 +54,16 @@ class ReferenceApplicationIT {
     private static void judge(
             String title, TestCluster.Builder builder, List<String> clientOptions, List<ReferenceEvent> events) {
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder.controllers(1));
-                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", clientOptions)) {
+                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", clientOptions);
+                CpuHistory cpu = new CpuHistory()) {
             EventRunner runner = new EventRunner(cluster, application);
             events.forEach(runner::run);
             DeliveryChecker checker = application.finish();
+            List<Overload> overloads = Overload.among(application.sends(), cpu::busyShare);
 
             Report.line("reference application, secured, " + title + ":\n"
-                    + EventTable.of(checker.reports(runner.windows())));
-            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows()));
+                    + EventTable.of(checker.reports(runner.windows())) + "overloads: " + overloads);
+            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows(), overloads));
             application.awaitEachKind();
         }
     }

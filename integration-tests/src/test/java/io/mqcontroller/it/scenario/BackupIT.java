@@ -16,11 +16,9 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** "Back up a group" and "Restore a group" of docs/maintenance.md, by the letter. */
-@Tag("extended")
 class BackupIT extends UpgradeScenario {
     @Test
     void aGroupThatIsLostWholeComesBackAsItWasAtTheBackup() throws IOException {

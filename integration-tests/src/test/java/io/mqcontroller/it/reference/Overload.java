@@ -17,10 +17,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Overload(long fromMs, long toMs, double busyShare) {
     private static final double SATURATED = 0.85;
-    private static final long SEND_TIMEOUT_S = 3;
+    private static final long SEND_TIMEOUT_MS = 3_000;
 
     /** A longer overload sustains itself, which is a fault on any machine. */
-    private static final long MAX_MS = Patience.of(SEND_TIMEOUT_S).toMillis();
+    private static final long MAX_MS = Patience.of(SEND_TIMEOUT_MS / 1_000).toMillis();
 
     /** @param busyShare see {@link CpuHistory#busyShare} */
     static List<Overload> among(List<Send> sends, ToDoubleBiFunction<Long, Long> busyShare) {
@@ -36,9 +36,9 @@ record Overload(long fromMs, long toMs, double busyShare) {
                 .toList();
     }
 
-    /** Whether a send that began at this time can have been waiting during the overload. */
+    /** Whether a send that began at this time can have waited in the overload, or lost its connection to the timeout of one that did. */
     boolean affects(long startMs) {
-        return fromMs - SEND_TIMEOUT_S * 1_000 < startMs && startMs <= toMs;
+        return fromMs - SEND_TIMEOUT_MS < startMs && startMs < toMs + SEND_TIMEOUT_MS;
     }
 
     /** A send that timed out may have been stored, so its retry repeats the message. Nothing explains a loss. */

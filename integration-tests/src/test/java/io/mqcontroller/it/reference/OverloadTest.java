@@ -40,9 +40,10 @@ class OverloadTest {
     }
 
     @Test
-    void itAffectsOnlyTheSendsThatCanHaveWaitedForIt() {
+    void itAffectsOnlyTheSendsWithinATimeoutOfIt() {
         assertFalse(OVERLOAD.affects(7_000));
         assertTrue(OVERLOAD.affects(9_900));
-        assertFalse(OVERLOAD.affects(12_501));
+        assertTrue(OVERLOAD.affects(12_600));
+        assertFalse(OVERLOAD.affects(15_500));
     }
 }

@@ -67,9 +67,11 @@ import io.mqcontroller.proto.config.StoreSetAside;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -107,6 +109,7 @@ final class AgentAssembly {
     private final VirtualIp virtualIp;
     private final SmallFileSync smallFiles;
     private final GroupMembers members;
+    private final Map<String, ReplicaLog> replicaLogs = new ConcurrentHashMap<>();
     private final RouteHandover routes;
     private final ClientForwarding forwarding;
     private final Broker2Client toClients;
@@ -264,8 +267,11 @@ final class AgentAssembly {
                 config.get(AgentKeys.LOG_COMPARISON_BYTES_PER_SECOND)));
     }
 
+    /** One for each address, because it remembers an outage. */
     private ReplicaLog logOf(String address) {
-        return new ReplicaLog(client(), GroupIdentity.of(broker.getBrokerConfig()), address, REPLICA_LOG_TIMEOUT_MS);
+        GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
+        return replicaLogs.computeIfAbsent(
+                address, first -> new ReplicaLog(client(), group, address, REPLICA_LOG_TIMEOUT_MS));
     }
 
     private RemotingClient client() {

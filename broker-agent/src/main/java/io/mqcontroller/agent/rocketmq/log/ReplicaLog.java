@@ -4,7 +4,9 @@ import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.ReconnectPace;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,6 +37,7 @@ public final class ReplicaLog implements MasterLog {
     private final GroupIdentity group;
     private final String address;
     private final long timeoutMs;
+    private final ReconnectPace pace = new ReconnectPace(Clock::monotonicMs);
 
     /** @param address the replica's port for clients */
     public ReplicaLog(RemotingClient client, GroupIdentity group, String address, long timeoutMs) {
@@ -212,7 +215,7 @@ public final class ReplicaLog implements MasterLog {
     }
 
     private byte[] ask(RemotingCommand request) throws IOException, InterruptedException {
-        RemotingCommand answer = new Peer(client, address, timeoutMs).call(request);
+        RemotingCommand answer = pace.attempt(() -> new Peer(client, address, timeoutMs).call(request));
         if (answer.getCode() != ResponseCode.SUCCESS) {
             throw new RefusedException(
                     address + " answers " + answer.getCode() + " " + answer.getRemark(), answer.getCode());

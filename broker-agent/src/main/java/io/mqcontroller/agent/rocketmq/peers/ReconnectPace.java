@@ -58,7 +58,8 @@ public final class ReconnectPace {
 
     private synchronized void onFailure(UnreachableException cause) {
         long now = nowMs.getAsLong();
-        long sinceMs = outage == null ? now : outage.sinceMs();
+        // If nobody has tried for a while, the replica may have been up meanwhile.
+        long sinceMs = outage == null || now - outage.nextAttemptMs() > MAX_PAUSE_MS ? now : outage.sinceMs();
         outage = new Outage(sinceMs, now + Math.min(MAX_PAUSE_MS, (now - sinceMs) / OUTAGE_PER_PAUSE), cause);
     }
 }

@@ -45,6 +45,15 @@ class ReconnectPaceTest {
         assertTrue(call());
     }
 
+    @Test
+    void aFailureLongAfterTheLastOneBeginsANewOutage() throws InterruptedException {
+        retryUntil(60_000);
+        nowMs = 120_000;
+        assertFalse(call());
+        reachable = true;
+        assertTrue(call());
+    }
+
     private void retryUntil(long endMs) throws InterruptedException {
         for (; nowMs < endMs; nowMs += 10) {
             call();

@@ -40,14 +40,13 @@ public final class Companion implements AutoCloseable {
             List.of("sun.net.inetaddr.ttl", "sun.net.inetaddr.negative.ttl", "java.security.properties");
 
     private static final long LOOK_MS = 50;
-    /** The controllers' addresses may change while the broker stays master. */
-    private static final long TELL_AGAIN_MS = 30_000;
+    /** The controllers' addresses may change while the broker stays master. Reading them may take a name lookup. */
+    private static final long REVISE_MS = 1_000;
 
     /** Where one can't run, the next one most likely can't either. */
     private static final long START_AGAIN_MS = 60_000;
 
     private static final long END_WITHIN_MS = 2_000;
-    private static final int NOTHING = -1;
     private static final Pattern PID = Pattern.compile("\\d{1,9}");
 
     private final String mainClass;
@@ -125,14 +124,17 @@ public final class Companion implements AutoCloseable {
     /** Starts the process, and returns when it has ended. */
     private void keepTold() throws IOException, InterruptedException {
         begin();
-        int told = NOTHING;
-        long toldNanos = 0;
+        LastWill told = null;
+        long revisedNanos = 0;
         while (process.isAlive()) {
-            int epoch = masterEpoch.get().orElse(Math.max(told, 0));
-            if (epoch != told || Clock.msSince(toldNanos) > TELL_AGAIN_MS) {
-                will.apply(epoch).write(pipe);
-                told = epoch;
-                toldNanos = System.nanoTime();
+            int epoch = masterEpoch.get().orElse(told == null ? 0 : told.masterEpoch());
+            if (told == null || epoch != told.masterEpoch() || Clock.msSince(revisedNanos) > REVISE_MS) {
+                LastWill revised = will.apply(epoch);
+                if (!revised.equals(told)) {
+                    revised.write(pipe);
+                }
+                told = revised;
+                revisedNanos = System.nanoTime();
             }
             Thread.sleep(LOOK_MS);
         }

@@ -169,9 +169,13 @@ public final class BrokerAgent {
         return peers.ping();
     }
 
-    /** The addresses of the controllers now: the configured ones, then others that their leader has told. May wait for the name service. */
+    /** The addresses of the controllers now: the configured ones, then their leader and those that it has told. May wait for the name service. */
     public List<String> controllers() {
-        return Stream.concat(controllers.now().stream(), members.stream())
+        List<String> leader =
+                Stream.ofNullable(status).map(AgentStatus::controller).toList();
+        return Stream.of(controllers.now(), leader, members)
+                .flatMap(List::stream)
+                .filter(address -> !address.isEmpty())
                 .distinct()
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.process.CompanionMain;
 import io.mqcontroller.agent.runtime.PrintingListener;
 import io.mqcontroller.agent.spi.AgentListener;
 import java.io.BufferedReader;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +110,37 @@ class CompanionTest {
         Files.writeString(processFile, ProcessHandle.current().pid() + "\n");
 
         assertFalse(Companion.takePortBack(processFile, FREE_PORT));
+    }
+
+    /** A master may learn of a controller after its promotion, and only the leader listens to the companion. */
+    @Test
+    void aControllerThatBecomesKnownIsToldWithoutANewEpoch() throws Exception {
+        AtomicReference<LastWill> will = new AtomicReference<>(ofMaster(0, "follower:1"));
+        Path output = folder.resolve("companion.log");
+        try (Companion companion = new Companion(
+                WillPrinter.class.getName(),
+                CLASS_PATH,
+                processFile,
+                output,
+                () -> Optional.of(1),
+                epoch -> will.getAndSet(ofMaster(0, "follower:1", "leader:1")),
+                () -> {},
+                new PrintingListener())) {
+            companion.start();
+            await("the process knows the leader")
+                    .atMost(20, TimeUnit.SECONDS)
+                    .until(() ->
+                            Files.exists(output) && Files.readString(output).contains("leader:1"));
+        }
+    }
+
+    /** Stands in for the companion's process, and prints the controllers of each will. */
+    static final class WillPrinter {
+        private WillPrinter() {}
+
+        public static void main(String[] args) throws IOException {
+            LastWill.awaitLast(new DataInputStream(System.in), will -> System.out.println(will.controllers()));
+        }
     }
 
     private Companion companion(AgentListener log) {

@@ -114,6 +114,12 @@ class BrokerAgentTest {
     }
 
     @Test
+    void theControllersIncludeTheLeaderBeforeItHasListedThem() throws IOException {
+        controller.withholdMembers();
+        theControllersIncludeThoseThatTheConfigurationLacks();
+    }
+
+    @Test
     void theNextControllerIsTriedWhenOneIsGone() throws IOException {
         String gone;
         try (FakeController closed = new FakeController()) {

@@ -41,6 +41,7 @@ public final class FakeController implements AutoCloseable {
     private final List<HeartbeatRequest> heartbeats = new CopyOnWriteArrayList<>();
     private volatile boolean leads = true;
     private volatile boolean answers = true;
+    private volatile boolean listsMembers = true;
     private volatile String leaderAddress;
     private volatile RegisterRequest registered = RegisterRequest.getDefaultInstance();
     private volatile long master;
@@ -93,6 +94,11 @@ public final class FakeController implements AutoCloseable {
     /** It reads and says nothing, as if it was frozen; or it answers again. */
     void answer(boolean value) {
         answers = value;
+    }
+
+    /** Leaves the question for the controllers' addresses unanswered from now on. */
+    void withholdMembers() {
+        listsMembers = false;
     }
 
     /** Records this master, and who is in sync with it. */
@@ -161,7 +167,7 @@ public final class FakeController implements AutoCloseable {
             newest = out;
             while (true) {
                 ClientFrame frame = ClientFrame.parseFrom(Frames.read(in));
-                if (answers) {
+                if (answers && (listsMembers || !frame.hasCluster())) {
                     ServerFrame answer = answer(frame);
                     synchronized (out) {
                         Frames.write(out, answer);

@@ -169,7 +169,7 @@ public final class BrokerAgent {
         return peers.ping();
     }
 
-    /** The addresses of the controllers now: the configured ones, then their leader and those that it has told. May wait for the name service. */
+    /** The configured addresses of the controllers, then their leader and those that it has told. May wait for the name service. */
     public List<String> controllers() {
         List<String> leader =
                 Stream.ofNullable(status).map(AgentStatus::controller).toList();

@@ -53,6 +53,7 @@ final class CpuHistory implements AutoCloseable {
                     .limit(COLUMNS)
                     .mapToLong(Long::parseLong)
                     .toArray();
+            // By the wall clock, because the application's process reports its sends by it.
             samples.put(
                     System.currentTimeMillis(), new Ticks(LongStream.of(ticks).sum(), ticks[NICE] + ticks[IDLE]));
         } catch (IOException e) {

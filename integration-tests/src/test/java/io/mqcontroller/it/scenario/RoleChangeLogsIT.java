@@ -63,16 +63,11 @@ class RoleChangeLogsIT {
 
     @Test
     void aSlaveOfADeadMasterDoesNotFloodItsLog() throws InterruptedException {
-        try (TestCluster servers = TestCluster.of("dead-master")
-                .recommended()
-                .longTimeouts()
-                .controllers(1)
-                .start()) {
+        try (ReferenceCluster cluster = ReferenceCluster.startUnsecured(
+                ReferenceCluster.recommended().longTimeouts().controllers(1))) {
+            TestCluster servers = cluster.servers();
             Broker master = servers.master();
-            Broker slave = servers.brokers().stream()
-                    .filter(broker -> broker != master)
-                    .findFirst()
-                    .orElseThrow();
+            Broker slave = cluster.slaves().get(0);
             servers.controllers().killAll();
             Fault.KILLED.strike(master);
             servers.await("the slave warns of the outage", 60, () -> count(slave, "keeps failing") > 0);
@@ -80,7 +75,7 @@ class RoleChangeLogsIT {
             String connect = "begin to connect remote host[" + master.address() + "]";
             long beganNanos = System.nanoTime();
             long before = count(slave, connect);
-            TimeUnit.SECONDS.sleep(10);
+            TimeUnit.SECONDS.sleep(10); // A rate needs a period; a slow machine only lowers it.
             long connects = count(slave, connect) - before;
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
             assertTrue(

@@ -56,12 +56,11 @@ class AgentUnfitIT extends NetworkScenario {
         Broker first = cluster.master();
         Broker second = other(first);
         addOdd();
-        List.of(first, second).forEach(broker -> network.silence(broker.port(), odd.host()));
-        odd.start();
-        cluster.awaitAllInSync();
-        awaitSaysUnfit("its topic and subscription tables are behind");
         long oddId = odd.id().orElseThrow();
         try (TwoSides sides = TwoSides.watch(cluster)) {
+            // Only now: a slave without access to its master gets no topic.
+            List.of(first, second).forEach(broker -> network.silence(broker.port(), odd.host()));
+            awaitSaysUnfit("its topic and subscription tables are behind: it cannot reach the master");
             first.process().kill();
             GroupView elected = cluster.awaitGroup(
                     "another master",
@@ -89,8 +88,6 @@ class AgentUnfitIT extends NetworkScenario {
     void masterWhoseDiskIsFullIsReplacedAndIsASlaveWhenThereIsRoom() throws IOException {
         if (odd == null) {
             addOdd();
-            odd.start();
-            cluster.awaitAllInSync();
         }
         makeOddMaster();
         try (TwoSides sides = TwoSides.watch(cluster)) {
@@ -139,6 +136,8 @@ class AgentUnfitIT extends NetworkScenario {
         odd = cluster.add(Map.of("brokerElectionPriority", "1"));
         odd.use(BrokerKind.WITH_AGENT);
         disk = SmallDisk.mountAt(odd.store(), DISK_MEGABYTES);
+        odd.start();
+        cluster.awaitAllInSync();
     }
 
     /** It may be in the SyncStateSet before it has the master's tables, and can't be elected until then. */

@@ -7,6 +7,7 @@ import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.LogMark;
@@ -146,7 +147,28 @@ public final class LogMarks implements LeaderTask {
         return true;
     }
 
-    /** A master asks for a replica only when that replica has caught up. */
+    /**
+     * Whether the replica has restarted, and has not yet reported all that its previous process may have confirmed. A master's request
+     * to admit it proves nothing then: the request may be delayed or repeated, and rest on those confirmations.
+     */
+    boolean isBehindSinceRestart(BrokerGroup group, BrokerId id) {
+        LogMark mark = group.has(id) ? group.replicas().get(id).mark() : LogMark.NONE;
+        boolean isFirstStart = mark.equals(LogMark.NONE.restarted());
+        if (!mark.hasRestarted() || isFirstStart) {
+            return false;
+        }
+        BrokerId master = group.master().orElseThrow();
+        if (!liveness.hasReported(new ReplicaKey(group.key(), master))) {
+            return true;
+        }
+        long masterEnd = liveness.maxOffsetOf(group.key(), master);
+        Goal goal = goals.get(new ReplicaKey(group.key(), id));
+        // A new master may have truncated a partial message since the goal was set.
+        long needed = goal == null ? masterEnd : Math.min(goal.offset, masterEnd);
+        return liveness.maxOffsetOf(group.key(), id) < needed;
+    }
+
+    /** Ends the restart of each joining replica, none of which {@link #isBehindSinceRestart}. */
     void onJoining(BrokerGroup before, SyncStateSet next) {
         for (Replica replica : before.replicas().values()) {
             ReplicaKey key = new ReplicaKey(before.key(), replica.id());

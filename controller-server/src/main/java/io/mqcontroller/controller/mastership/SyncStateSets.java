@@ -176,6 +176,8 @@ public final class SyncStateSets implements LeaderTask {
                 String contradiction = joins ? logs.contradiction(group, id).text() : "";
                 if (!contradiction.isEmpty()) {
                     barred.put(id, contradiction);
+                } else if (joins && marks.isBehindSinceRestart(group, id)) {
+                    barred.put(id, "it has restarted; it joins when its heartbeat shows the master's log");
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.loop;
 
+import static io.mqcontroller.controller.loop.CoreHarness.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import io.mqcontroller.controller.api.ControllerService.SwitchOver;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.api.ReplicaProblem;
+import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.config.Settings;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.loop.Agents.Agent;
@@ -153,6 +155,62 @@ class CandidatesTest {
         one.kill();
         agents.pass(100);
         isMaster(two);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1_000})
+    void aRequestFromBeforeItsRestartDoesNotAdmitASlaveThatLacksMessages(long delayMs) {
+        slaveLeavesAndReturnsWith(END - 1);
+        agents.pass(delayMs);
+        Answer<RoleView> join = askForSet(1, 2);
+        agents.pass(3_000);
+        assertEquals(ids(1), h.group("g").syncStateSet().members());
+        assertTrue(join.message().contains("it has restarted"), join.message());
+    }
+
+    @Test
+    void aNewLeaderAdmitsNoRestartedSlaveBeforeItKnowsTheMastersLog() throws IOException {
+        slaveLeavesAndReturnsWith(END - 1);
+        powerCut();
+        two.broker.epoch = 1;
+        returns(two, END - 1, false);
+        askForSet(1, 2);
+        assertEquals(ids(1), h.group("g").syncStateSet().members());
+    }
+
+    @Test
+    void aRestartedSlaveJoinsAlthoughTheMasterHasWrittenMoreSince() {
+        slaveLeavesAndReturnsWith(END - 1);
+        agents.pass(1_000);
+        one.broker.maxOffset = 2 * END;
+        askForSet(1, 2);
+        agents.pass(1_000);
+        two.broker.maxOffset = END;
+        agents.pass(900);
+        one.kill();
+        agents.pass(100);
+        isMaster(two);
+    }
+
+    @Test
+    void aRestartedSlaveNeedsNoPartialMessageThatItsMasterHasTruncated() {
+        slaveLeavesAndReturnsWith(END - 1);
+        agents.pass(1_000);
+        one.broker.maxOffset = END - 1;
+        agents.pass(1_000);
+        askForSet(1, 2);
+        assertEquals(ids(1, 2), h.group("g").syncStateSet().members());
+    }
+
+    private void slaveLeavesAndReturnsWith(long offset) {
+        group(2);
+        askForSet(1).value();
+        two.broker.epoch = 1;
+        returns(two, offset, false);
+    }
+
+    private Answer<RoleView> askForSet(long... members) {
+        return h.alter("g", 1, 1, ids(members), h.group("g").syncStateSet().epoch());
     }
 
     @Test

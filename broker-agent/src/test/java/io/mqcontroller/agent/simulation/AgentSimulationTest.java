@@ -108,6 +108,17 @@ class AgentSimulationTest {
         staysSafeUnderFrequentSwitchOvers(6_100_283);
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {2_700_100_208L, 2_700_100_344L})
+    void aSlaveThatLosesItsStoreWhileItJoinsIsNotElected(long seed) {
+        staysSafeOverAGroupsLifecycle(seed);
+    }
+
+    @Test
+    void anUnmodifiedBrokerCopiesAgainWhatItSentUnderItsPreviousEpoch() {
+        staysSafeWhenPromotionsFail(2_700_100_497L);
+    }
+
     static LongStream fewSeeds() {
         return seeds().limit(FEW_SEEDS);
     }

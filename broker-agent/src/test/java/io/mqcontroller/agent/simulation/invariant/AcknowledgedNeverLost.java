@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * broker without an agent has gone by a wrong epoch file.
  */
 public final class AcknowledgedNeverLost implements Invariant {
-    private record Acknowledged(int offset, long message, int epoch, SortedSet<Long> holders) {}
+    private record Acknowledged(int offset, long message, int epoch, boolean byAgent, SortedSet<Long> holders) {}
 
     private final List<? extends Broker> brokers;
     private final boolean unclean;
@@ -70,7 +70,9 @@ public final class AcknowledgedNeverLost implements Invariant {
                 && !givenUp.contains(broker.group())
                 && (broker.hasAgent() || holdsRecorded(broker, acking))
                 && !isLostAlready(broker, offset, message, acking)) {
-            of(broker.group()).add(new Acknowledged(offset, message, broker.roleEpoch(), new TreeSet<>(acking)));
+            of(broker.group())
+                    .add(new Acknowledged(
+                            offset, message, broker.roleEpoch(), broker.hasAgent(), new TreeSet<>(acking)));
         }
     }
 
@@ -108,13 +110,25 @@ public final class AcknowledgedNeverLost implements Invariant {
     public void onCut(Broker broker, int sizeBefore) {
         for (Acknowledged a : of(broker.group())) {
             boolean had = a.holders.contains(broker.brokerId()) && a.offset < sizeBefore;
-            if (had && a.offset >= broker.logSize() && !broker.holds(a.offset, a.message)) {
+            if (had && a.offset >= broker.logSize() && !broker.holds(a.offset, a.message) && !copiesAgain(broker, a)) {
                 throw new InvariantViolation(
                         getClass(),
                         broker.name() + " cuts off message " + a.message + " at " + a.offset
                                 + ", acknowledged under epoch " + a.epoch + " when " + a.holders + " had it");
             }
         }
+    }
+
+    /**
+     * An unmodified master of an old release that is elected again keeps sending under its previous epoch. Unmodified brokers align by
+     * epochs alone, so they later truncate such a message although their master has it.
+     */
+    private boolean copiesAgain(Broker slave, Acknowledged a) {
+        return !a.byAgent
+                && !slave.hasAgent()
+                && brokers.stream()
+                        .filter(other -> other.group().equals(slave.group()) && other.isMaster())
+                        .anyMatch(master -> master.holds(a.offset, a.message) && master.epochAt(a.offset) < a.epoch);
     }
 
     @Override

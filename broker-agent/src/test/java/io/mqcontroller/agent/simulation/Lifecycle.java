@@ -32,8 +32,8 @@ final class Lifecycle {
         faults.every(1_500, faults::expire);
         faults.every(6_000, () -> simulation.quietTopic().send(3));
         faults.every(chance.oneOf(0L, 8_000L), this::deleteTopic);
-        faults.every(5_000, () -> replaceStore(broker -> broker.log().wipe()));
-        faults.every(10_000, () -> replaceStore(this::giveForeignStore));
+        faults.every(5_000, () -> replaceStore(BrokerLog::wipe));
+        faults.every(10_000, () -> replaceStore(BrokerLog::replaceByAnotherGroups));
         faults.every(5_000, this::fillDisk);
     }
 
@@ -56,18 +56,7 @@ final class Lifecycle {
                 .setFull(false));
     }
 
-    /** The controllers compare offsets, not content, so they cannot reject a foreign log of a replica that is already being admitted. */
-    private void giveForeignStore(SimBroker broker) {
-        boolean joining = simulation.brokersOf(broker.group()).stream()
-                .anyMatch(master -> master.isMaster() && master.writes().waitsFor(broker.brokerId()));
-        if (joining) {
-            broker.log().wipe();
-        } else {
-            broker.log().replaceByAnotherGroups();
-        }
-    }
-
-    private void replaceStore(Consumer<SimBroker> replacement) {
+    private void replaceStore(Consumer<BrokerLog> replacement) {
         SimBroker broker = chance.oneOf(simulation.brokers());
         if (broker.isRunning() && broker.isSlave()) {
             broker.crash();
@@ -75,7 +64,7 @@ final class Lifecycle {
         }
     }
 
-    private void replaceWhenOutOfSync(SimBroker broker, int life, Consumer<SimBroker> replacement) {
+    private void replaceWhenOutOfSync(SimBroker broker, int life, Consumer<BrokerLog> replacement) {
         if (broker.isRunning() || broker.life() != life) {
             return;
         }
@@ -84,7 +73,7 @@ final class Lifecycle {
             return;
         }
         simulation.note(broker.name, "gets another store");
-        replacement.accept(broker);
+        replacement.accept(broker.log());
         simulation.invariants().onStoreReplaced(broker);
         broker.start();
     }

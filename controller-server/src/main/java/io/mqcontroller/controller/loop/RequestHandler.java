@@ -174,6 +174,7 @@ final class RequestHandler {
             refuse("register", answer, conflict.get().refusal(), conflict.get().message());
             return;
         }
+        syncStateSets.beforeRegistration(request.group(), request.id());
         Decision<RegisterBroker.Registered> decision = RegisterBroker.decide(
                 log.speculative(), request.group(), request.id(), request.address(), request.agent());
         if (decision instanceof Decision.Accepted<RegisterBroker.Registered> accepted) {

@@ -88,6 +88,16 @@ public final class SyncStateSets implements LeaderTask {
         }
     }
 
+    /** Ends the wait of the requests that name this replica: their master has not seen the store of its next process. */
+    public void beforeRegistration(GroupKey key, BrokerId id) {
+        List<Waiting> ofGroup = waiting.get(key);
+        if (ofGroup != null) {
+            ofGroup.replaceAll(one ->
+                    one.request.newSet().contains(id) ? new Waiting(one.request, one.answer, clock.nowMs()) : one);
+            attemptAgain(key);
+        }
+    }
+
     private void attemptAgain(GroupKey key) {
         for (Waiting one : Optional.ofNullable(waiting.remove(key)).orElse(List.of())) {
             // Looked up for each request: the one before may have changed the group.

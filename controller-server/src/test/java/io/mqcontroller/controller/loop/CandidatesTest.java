@@ -179,6 +179,17 @@ class CandidatesTest {
     }
 
     @Test
+    void aWaitingRequestDoesNotAdmitTheSlavesNextProcess() {
+        slaveLeavesAndReturnsWith(END - 1);
+        Answer<RoleView> join = askForSet(1, 2);
+        returns(two, END, false);
+        assertTrue(join.isThere());
+        assertEquals(ids(1), h.group("g").syncStateSet().members());
+        askForSet(1, 2);
+        assertEquals(ids(1, 2), h.group("g").syncStateSet().members());
+    }
+
+    @Test
     void aRestartedSlaveJoinsAlthoughTheMasterHasWrittenMoreSince() {
         slaveLeavesAndReturnsWith(END - 1);
         agents.pass(1_000);

@@ -43,6 +43,9 @@ final class Membership {
             return Optional.of(MembershipRejection.NOT_READY);
         } else if (member.configuration().isJoint() || !isCommitted()) {
             return Optional.of(MembershipRejection.CHANGE_UNDER_WAY);
+        } else if (!member.isVoter()) {
+            // Its transfer has timed out, but it leads until the end of this batch.
+            return Optional.of(MembershipRejection.TRANSFERRING);
         }
         return reasonAgainst(change, leader).or(() -> riskOf(firstStepOf(change), leader));
     }

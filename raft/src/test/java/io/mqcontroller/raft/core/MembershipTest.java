@@ -291,9 +291,7 @@ class MembershipTest {
                         .findFirst()
                         .orElseThrow()
                         .rejection());
-        member.tickAfter(500);
-        member.acknowledgeAll(B, C);
-        member.tickAfter(500);
+        timeOutTransfer(member, B, C);
         member.tickAfter(10);
         assertEquals(RoleName.FOLLOWER, member.core.status().role());
         member.timeOut();
@@ -394,8 +392,7 @@ class MembershipTest {
     }
 
     /** c began to promote d in term 1. b knew nothing of it, led term 2, reached d alone, and is gone. */
-    @Test
-    void aLearnerWhoseLogIsInTheWayOfAnElectionLeadsAndHandsOver() {
+    private static TestMember leadingLearner() {
         TestMember member = joiningMember();
         List<Entry> log = new ArrayList<>(TestMember.sameTerm(1, 1));
         log.add(configurationEntry(log.get(0), 1, ABC.withLearner(NEW)));
@@ -414,6 +411,37 @@ class MembershipTest {
         assertEquals(RoleName.PRE_CANDIDATE, member.core.status().role(), "its own vote does not count");
 
         settle(member.elect(A, C), A, C);
+        return member;
+    }
+
+    @Test
+    void aLeadingLearnerRejectsItsOwnPromotionAfterItsTransferHasTimedOut() {
+        TestMember member = leadingLearner();
+        timeOutTransfer(member, A, C);
+        assertRejected(MembershipRejection.TRANSFERRING, member, PROMOTE);
+        assertEquals(RoleName.FOLLOWER, member.core.status().role());
+    }
+
+    @Test
+    void aRemovedLeaderBeginsNoChangeAfterItsTransferHasTimedOut() {
+        TestMember member = TestMember.ofThree().lead(B, C);
+        ask(member, new MembershipChange.Remove(A));
+        settle(member, B, C);
+        settle(member, B, C);
+        timeOutTransfer(member, B, C);
+        assertRejected(MembershipRejection.TRANSFERRING, member, ADD);
+        assertEquals(RoleName.FOLLOWER, member.core.status().role());
+    }
+
+    private static void timeOutTransfer(TestMember member, NodeId... followers) {
+        member.tickAfter(500);
+        member.acknowledgeAll(followers);
+        member.tickAfter(500);
+    }
+
+    @Test
+    void aLearnerWhoseLogIsInTheWayOfAnElectionLeadsAndHandsOver() {
+        TestMember member = leadingLearner();
         assertEquals(1, member.sentTo(A, Message.TimeoutNow.class).count());
         member.receive(A, new Message.RequestVote(4, new LogPosition(3, 4), true));
         assertEquals(RoleName.FOLLOWER, member.timeOut().core.status().role(), "it is needed no more");

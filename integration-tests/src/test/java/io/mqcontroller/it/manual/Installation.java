@@ -191,7 +191,9 @@ public final class Installation {
     /** Writes the files of a further group, whose settings are those of the first. */
     public void writeGroupFiles(String group) {
         Procedure steps = manual.open("security.md#updating-the-files").with("GROUP", group);
-        steps.next("security update").run();
+        // The first sentence only names the command.
+        steps.exempt("security update");
+        steps.next("security update -c").run();
     }
 
     /** Starts a second group beside a controller and a name server, and then runs all three without their services. */

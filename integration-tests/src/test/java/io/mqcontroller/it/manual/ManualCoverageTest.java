@@ -8,7 +8,7 @@ import io.mqcontroller.it.process.Checkout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Walks through the chains of {@link ManualIT} without machines, so that a page cannot gain an untested command unnoticed. */
+/** Walks through the {@link ProcedureChains} without machines, so that a page cannot gain an untested command unnoticed. */
 class ManualCoverageTest {
     private final DryRun dryRun = new DryRun();
     private final Manual manual = new Manual(dryRun);

@@ -1,0 +1,17 @@
+package io.mqcontroller.it.manual;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the manual's rollbacks and migrations on a secured cluster with the recommended settings, under the reference application. */
+@Tag("network")
+@Tag("exclusive")
+class ManualMigrationIT {
+    @Test
+    void aNewClusterIsRolledBackAndMigrated() {
+        try (NamespaceSite site = new NamespaceSite();
+                SiteApplication application = new SiteApplication(site)) {
+            new ProcedureChains(new Manual(site), application).rollBackAndMigrate();
+        }
+    }
+}

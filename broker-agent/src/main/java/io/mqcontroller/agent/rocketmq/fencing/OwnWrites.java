@@ -77,7 +77,7 @@ public final class OwnWrites implements PutMessageHook {
     }
 
     /**
-     * @param mayAppend whether the {@link PermitHook} would pass a write of this thread
+     * @param mayAppend whether the {@link PermitHook} would pass a write now
      * @param servicesRun see {@link MasterServices}
      */
     public OwnWrites(

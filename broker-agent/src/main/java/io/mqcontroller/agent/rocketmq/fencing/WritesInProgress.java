@@ -17,6 +17,9 @@ public final class WritesInProgress {
 
     private final WritePermit permit;
     private final AtomicInteger running = new AtomicInteger();
+    /** The writes of clients among them that got a ticket. */
+    private final AtomicInteger begun = new AtomicInteger();
+
     private final ThreadLocal<Boolean> begunHere = ThreadLocal.withInitial(() -> false);
 
     private volatile boolean ownWritesPass;
@@ -31,13 +34,20 @@ public final class WritesInProgress {
         // will append.
         running.incrementAndGet();
         long ticket = permit.enter();
-        begunHere.set(ticket != WritePermit.REFUSED);
+        setBegunHere(ticket != WritePermit.REFUSED);
         return ticket;
     }
 
     public void end() {
-        begunHere.remove();
+        setBegunHere(false);
         running.decrementAndGet();
+    }
+
+    private void setBegunHere(boolean now) {
+        if (hasBegunHere() != now) {
+            begunHere.set(now);
+            begun.addAndGet(now ? 1 : -1);
+        }
     }
 
     /** Counts a write of the broker itself. The append must check the permit. */
@@ -61,11 +71,11 @@ public final class WritesInProgress {
     }
 
     /**
-     * Whether this thread may append: while writes are paused, those that have begun may end, and the broker's own
-     * writes wait.
+     * Whether a message may be appended. A pause stops appends only when the last write of a client has ended, because a request
+     * can continue on another thread.
      */
     boolean mayAppend() {
-        return begunHere.get() || ownWritesPass ? permit.mayAppend() : mayBegin();
+        return begun.get() > 0 || ownWritesPass ? permit.mayAppend() : mayBegin();
     }
 
     /** Exempts the broker's own writes from a pause while this task runs. */

@@ -7,11 +7,25 @@ import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.mqcontroller.agent.spi.WritePermit;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.metrics.BrokerMetricsManager;
+import org.apache.rocketmq.broker.processor.ChangeInvisibleTimeProcessor;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
@@ -56,6 +70,68 @@ class PermitHookTest extends StoreScenario {
         assertEquals(TimerMessageStore.PUT_OK, deliver(master.store()));
         writes.begin();
         assertEquals(PutMessageStatus.FLUSH_SLAVE_TIMEOUT, master.write("admitted just before the last slave left"));
+    }
+
+    /** Without the second append, which acknowledges the first pop, the message would return after both invisible times. */
+    @Test
+    void aChangeOfTheInvisibleTimeCompletesDuringAPause() throws Exception {
+        StoreReplica master = fencedMaster(() -> true);
+        DefaultMessageStore store = master.store();
+        ConfirmedHaService replication = (ConfirmedHaService) store.getHaService();
+        permit.grantWithoutEnd(1);
+        master.write("popped", 1);
+        master.awaitAllReadable();
+        store.getMessageStoreConfig().setSlaveTimeout(60_000);
+        store.getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        replication.setSyncStateSet(Set.of(1L, 2L));
+        BrokerController broker = brokerOf(store);
+        try {
+            FutureTask<RemotingCommand> change = new FutureTask<>(() -> changeInvisibleTime(broker));
+            Thread handler = new Thread(change);
+            handler.start();
+            StoreReplica.within("the new checkpoint waits for the slave")
+                    .until(() -> stored(store) == 2 && handler.getState() == Thread.State.TIMED_WAITING);
+
+            permit.pause();
+            replication.setSyncStateSet(Set.of(1L));
+
+            assertEquals(ResponseCode.SUCCESS, change.get().getCode());
+            assertEquals(3, stored(store));
+            assertEquals(PutMessageStatus.SERVICE_NOT_AVAILABLE, master.write("after the last request"));
+        } finally {
+            UnstartedBroker.stop(broker);
+        }
+    }
+
+    private BrokerController brokerOf(DefaultMessageStore store) throws ReflectiveOperationException {
+        BrokerController broker = UnstartedBroker.in(folder, "brokerIP1=127.0.0.1");
+        broker.setMessageStore(store);
+        broker.setStoreHost(new InetSocketAddress("127.0.0.1", 1));
+        broker.getTopicConfigManager().getTopicConfigTable().put("t", new TopicConfig("t"));
+        // Older releases have no setter.
+        Field metrics = BrokerController.class.getDeclaredField("brokerMetricsManager");
+        metrics.setAccessible(true);
+        metrics.set(broker, new BrokerMetricsManager(broker));
+        return broker;
+    }
+
+    private RemotingCommand changeInvisibleTime(BrokerController broker) throws Exception {
+        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.CHANGE_MESSAGE_INVISIBLETIME, null);
+        Map.of("consumerGroup", "g", "topic", "t", "queueId", "0", "offset", "0", "invisibleTime", "10000")
+                .forEach(request::addExtField);
+        request.addExtField("extraInfo", ExtraInfoUtil.buildExtraInfo(0, 1, 60_000, 0, "t", "broker-a", 0, 0));
+        EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        writes.begin();
+        try {
+            return new ChangeInvisibleTimeProcessor(broker)
+                    .processRequest(client.pipeline().firstContext(), request);
+        } finally {
+            writes.end();
+        }
+    }
+
+    private static long stored(DefaultMessageStore store) {
+        return store.getStoreStatsService().getPutMessageTimesTotal();
     }
 
     /** @param servicesRun asked while a write waits */

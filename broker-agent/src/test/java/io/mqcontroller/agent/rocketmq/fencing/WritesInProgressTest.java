@@ -30,6 +30,24 @@ class WritesInProgressTest {
     }
 
     @Test
+    void aRejectedWriteDoesNotSuspendAPause() {
+        permit.grantWithoutEnd(4);
+        permit.pause();
+        writes.begin();
+        assertFalse(writes.mayAppend());
+    }
+
+    @Test
+    void aWriteThatHasBegunOutlastsAPauseButNotThePermit() {
+        permit.grantWithoutEnd(4);
+        writes.begin();
+        permit.pause();
+        assertTrue(writes.mayAppend());
+        permit.revoke();
+        assertFalse(writes.mayAppend());
+    }
+
+    @Test
     void aWriteIsAcknowledgedUnderItsOwnEpochOnly() {
         permit.grantWithoutEnd(4);
         long ticket = writes.begin();

@@ -73,12 +73,15 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
             return false;
         }
         QueueState own = queues.state(id);
+        // Without unexpired messages, only the checkpoint tells a deleted queue from its successor.
+        if ((own.end() > expected.end() || own.equals(QueueState.UNKNOWN))
+                && own.first() == own.end()
+                && queues.deletions().isDeleted(id.subject())
+                && asOf >= store.getMinPhyOffset()) {
+            return false;
+        }
         if (expected.end() == 0) {
-            // Without unexpired messages, only the checkpoint tells a deleted queue from its successor.
-            return own.end() == 0
-                    || own.first() < own.end()
-                    || !queues.deletions().isDeleted(id.subject())
-                    || asOf < store.getMinPhyOffset();
+            return true;
         }
         boolean endWasLost = expected.lastPosition() >= store.getMaxPhyOffset();
         return (endWasLost || own.end() >= expected.end())

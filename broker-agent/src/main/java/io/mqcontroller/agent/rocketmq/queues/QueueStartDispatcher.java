@@ -51,6 +51,9 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         Map<QueueId, QueueEntry> entries = queues.entriesOf(message);
         try {
             for (Map.Entry<QueueId, QueueEntry> entry : entries.entrySet()) {
+                if (store.isShutdown()) {
+                    deleteIfTorn(entry.getKey(), entry.getValue());
+                }
                 if (entry.getValue().offset() == 0 || StoreQueues.end(queues.find(entry.getKey())) == 0) {
                     prepare(entry.getKey(), entry.getValue());
                 }
@@ -61,6 +64,23 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
         if (!entries.isEmpty()) {
             dispatchedInRecovery = store.isShutdown();
             dispatchedEnd = message.getCommitLogOffset() + message.getMsgSize();
+        }
+    }
+
+    /**
+     * A batch queue accepts any offset, so a recovery would continue a torn one after a gap, which no check of its two ends finds. A queue
+     * that lacks its beginning is rebuilt, also after another crash.
+     */
+    private void deleteIfTorn(QueueId id, QueueEntry next) throws IOException {
+        ConsumeQueueInterface queue = queues.find(id);
+        long end = StoreQueues.end(queue);
+        if (StoreQueues.isBatch(queue) && end > 0 && end < next.offset() && StoreQueues.endsBefore(queue, next)) {
+            LOG.warn(
+                    "agent: {} lacks the offsets from {} to {}, and is removed for a rebuild",
+                    id,
+                    end,
+                    next.offset() - 1);
+            queues.delete(id);
         }
     }
 

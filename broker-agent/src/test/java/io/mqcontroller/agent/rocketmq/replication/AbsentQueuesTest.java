@@ -25,6 +25,7 @@ import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.queue.BatchConsumeQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +124,47 @@ class AbsentQueuesTest {
         group.startAll(second);
 
         assertEquals(40, second.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    @Test
+    void aStaleCopyOfADeletedQueueDoesNotReplaceItsExpiredSuccessor() throws Exception {
+        group.stop(second);
+        StoreReplica backup = group.cloneOf(second);
+        group.join(second, false);
+        group.delete("t");
+        group.create("t", Kind.LIGHT);
+        send(QUEUE, 2, 10);
+        group.check();
+        group.expire(List.of(first, second));
+        group.killAll();
+        lose(second, "consumequeue/t");
+        StoreDamage.copy(
+                backup.folder().resolve("consumequeue/t"), second.folder().resolve("consumequeue/t"));
+
+        group.startAll(second);
+
+        assertEquals(2, second.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    /** RocketMQ's recovery appends the messages of the log's last files, so that both ends of the queue are correct. */
+    @Test
+    void aTornBatchQueueGetsNoGap() throws Exception {
+        QueueId batches = new QueueId("batches", 0);
+        group.create(batches.topic(), Kind.BATCH);
+        send(batches, 5, 10);
+        send(BUSY, 12, StoreReplica.FILE_BYTES / 2);
+        send(batches, 1, 10);
+        group.restartAll(first);
+        group.killAll();
+        Path queue = second.folder().resolve("batchconsumequeue/batches/0").resolve("0".repeat(20));
+        byte[] entries = Files.readAllBytes(queue);
+        Arrays.fill(entries, BatchConsumeQueue.CQ_STORE_UNIT_SIZE, entries.length, (byte) 0);
+        Files.write(queue, entries);
+
+        group.startAll(second);
+
+        assertEquals(
+                3, second.store().getConsumeQueue(batches.topic(), 0).get(3).getQueueOffset());
     }
 
     @Test

@@ -104,10 +104,7 @@ class AbsentQueuesTest {
         for (Map.Entry<Path, byte[]> file : stale.entrySet()) {
             Files.write(file.getKey(), file.getValue());
         }
-        Path queue = fresh.folder().resolve("consumequeue/filler/0").resolve("0".repeat(20));
-        byte[] entries = Files.readAllBytes(queue);
-        Arrays.fill(entries, ConsumeQueue.CQ_STORE_UNIT_SIZE, entries.length, (byte) 0);
-        Files.write(queue, entries);
+        tear(fresh, "consumequeue/filler/0", ConsumeQueue.CQ_STORE_UNIT_SIZE);
 
         group.startAll(fresh);
 
@@ -156,10 +153,7 @@ class AbsentQueuesTest {
         send(batches, 1, 10);
         group.restartAll(first);
         group.killAll();
-        Path queue = second.folder().resolve("batchconsumequeue/batches/0").resolve("0".repeat(20));
-        byte[] entries = Files.readAllBytes(queue);
-        Arrays.fill(entries, BatchConsumeQueue.CQ_STORE_UNIT_SIZE, entries.length, (byte) 0);
-        Files.write(queue, entries);
+        tear(second, "batchconsumequeue/batches/0", BatchConsumeQueue.CQ_STORE_UNIT_SIZE);
 
         group.startAll(second);
 
@@ -349,6 +343,13 @@ class AbsentQueuesTest {
         for (int i = 0; i < messages; i++) {
             group.send(queue, bytes);
         }
+    }
+
+    private static void tear(StoreReplica replica, String queue, int intactBytes) throws IOException {
+        Path file = replica.folder().resolve(queue).resolve("0".repeat(20));
+        byte[] entries = Files.readAllBytes(file);
+        Arrays.fill(entries, intactBytes, entries.length, (byte) 0);
+        Files.write(file, entries);
     }
 
     private static void lose(StoreReplica replica, String path) {

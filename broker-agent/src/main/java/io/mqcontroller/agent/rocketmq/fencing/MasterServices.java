@@ -99,6 +99,8 @@ public final class MasterServices {
     public void close(ScheduledExecutorService thread) {
         abandonWrites();
         closed = true;
+        // RocketMQ stops it only seconds later. Until then it would log each rejected delivery, ten times a second.
+        broker.getScheduleMessageService().stop();
         thread.scheduleWithFixedDelay(this::forgetPopsIfFenced, 1, 1, TimeUnit.SECONDS);
     }
 

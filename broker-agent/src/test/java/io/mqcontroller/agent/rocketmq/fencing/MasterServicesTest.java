@@ -15,6 +15,8 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -77,6 +79,18 @@ class MasterServicesTest extends StoreScenario {
         endTransaction(8);
 
         assertEquals("8,", outcomesAfterSwitchover());
+    }
+
+    @Test
+    void aStoppingBrokerEndsTheDeliveryOfDelayedMessages() {
+        broker.changeScheduleServiceStatus(true);
+        assertTrue(broker.getScheduleMessageService().isStarted());
+
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        services.close(thread);
+        thread.shutdown();
+
+        assertFalse(broker.getScheduleMessageService().isStarted());
     }
 
     private void endTransaction(long queueOffset) {

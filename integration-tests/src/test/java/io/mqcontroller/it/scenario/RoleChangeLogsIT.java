@@ -1,6 +1,7 @@
 package io.mqcontroller.it.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.ReferenceCluster;
@@ -81,6 +82,23 @@ class RoleChangeLogsIT {
             assertTrue(
                     connects > 0 && connects <= MAX_CONNECTS_PER_S * seconds,
                     connects + " connections in " + seconds + " s");
+        }
+    }
+
+    @Test
+    void loadedClassesTriggerNoGarbageCollection() {
+        try (ReferenceCluster cluster = ReferenceCluster.startSecured(
+                ReferenceCluster.recommended().longTimeouts().controllers(1), secured -> {
+                    secured.servers().brokers().forEach(broker -> broker.addJvmOption("-Xlog:gc"));
+                    secured.servers().heal();
+                })) {
+            cluster.mqctl("group", "switchover", cluster.servers().groupName());
+            cluster.servers().awaitAllInSync();
+
+            String output =
+                    String.join("\n", cluster.servers().master().process().lines());
+            assertTrue(output.contains("Pause Young"), output);
+            assertFalse(output.contains("Metadata GC Threshold"), output);
         }
     }
 

@@ -100,6 +100,7 @@ public final class MasterServices {
         abandonWrites();
         closed = true;
         // RocketMQ stops it only seconds later. Until then it would log each rejected delivery, ten times a second.
+        // changeScheduleServiceStatus would wait for the broker's monitor, which a registration can hold.
         broker.getScheduleMessageService().stop();
         thread.scheduleWithFixedDelay(this::forgetPopsIfFenced, 1, 1, TimeUnit.SECONDS);
     }

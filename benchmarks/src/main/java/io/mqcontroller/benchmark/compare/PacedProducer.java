@@ -7,7 +7,9 @@ import io.mqcontroller.it.history.Receptions;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.history.Stored;
 import io.mqcontroller.it.process.ManagedProcess;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the client driver's paced producer on a topic of its own, and reads that topic back. */
 final class PacedProducer implements AutoCloseable {
@@ -22,6 +24,8 @@ final class PacedProducer implements AutoCloseable {
     private final ManagedProcess process;
     private final ParsedOutput<Send> sends;
     private final ParsedOutput<String> routes;
+    private final Map<String, Long> firstReceivedMs = new LinkedHashMap<>();
+    private int parsedLines;
 
     PacedProducer(ReplicaGroup group, int ratePerS) {
         this.group = group;
@@ -57,10 +61,12 @@ final class PacedProducer implements AutoCloseable {
 
     /** Waits until so many seconds' worth of new sends have been acknowledged without a failure between them. */
     void awaitSteady(int seconds) {
+        int earlier = sends().size();
         long sinceMs = System.currentTimeMillis();
         Polling.until("sends succeed for " + seconds + " s", () -> {
+            List<Send> all = sends();
             int streak = 0;
-            for (Send send : sends()) {
+            for (Send send : all.subList(earlier, all.size())) {
                 if (!send.isAcknowledged()) {
                     streak = 0;
                 } else if (send.startMs() >= sinceMs) {
@@ -75,10 +81,17 @@ final class PacedProducer implements AutoCloseable {
     Receptions awaitReceptions() {
         List<Send> all = sends();
         List<Send> last = List.copyOf(all.subList(Math.max(0, all.size() - ratePerS), all.size()));
-        return Polling.until(
-                "the consumer has caught up",
-                () -> Receptions.parse(process.lines()),
-                received -> received.hasAll(last));
+        return Polling.until("the consumer has caught up", this::receptions, received -> received.hasAll(last));
+    }
+
+    /** Parses only the new lines, because each poll takes CPU time from the brokers. */
+    private Receptions receptions() {
+        List<String> lines = process.lines();
+        Receptions.parse(lines.subList(parsedLines, lines.size()))
+                .firstAtMs()
+                .forEach((key, atMs) -> firstReceivedMs.merge(key, atMs, Math::min));
+        parsedLines = lines.size();
+        return new Receptions(firstReceivedMs);
     }
 
     /** Stops sending, and returns all messages of the topic. */

@@ -193,6 +193,8 @@ public final class ControllerTls implements PortTls {
         Runnable check = () -> {
             if (!hasCompletedHandshake && channel.isOpen()) {
                 tellOfCrowd();
+                // A single report would expire during a handshake that takes seconds.
+                watchFirstHandshake(channel);
             }
         };
         channel.eventLoop().schedule(check, SLOW_FIRST_HANDSHAKE_MS, TimeUnit.MILLISECONDS);

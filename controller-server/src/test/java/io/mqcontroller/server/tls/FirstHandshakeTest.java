@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class FirstHandshakeTest {
     @Test
-    void aBrokerThatWaitsForTheCertificateIsReported(@TempDir Path directory) throws Exception {
+    void aBrokerThatWaitsForTheCertificateIsReportedThroughout(@TempDir Path directory) throws Exception {
         Path conf = Files.writeString(
                 directory.resolve("n0.conf"),
                 "controllerDLegerGroup=c\ncontrollerDLegerPeers=n0-127.0.0.1:9877\ncontrollerDLegerSelfId=n0\n"
@@ -38,7 +38,12 @@ class FirstHandshakeTest {
         pass(channel, 699);
         assertFalse(brokersWait.get());
         pass(channel, 1);
-        assertTrue(brokersWait.get());
+        assertTrue(brokersWait.getAndSet(false));
+
+        for (int second = 1; second <= 10; second++) {
+            pass(channel, 1_000);
+            assertTrue(brokersWait.getAndSet(false), "no report in second " + second);
+        }
     }
 
     private static void pass(EmbeddedChannel channel, long ms) {

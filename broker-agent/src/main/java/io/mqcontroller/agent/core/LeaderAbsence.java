@@ -53,8 +53,11 @@ final class LeaderAbsence implements AgentTask {
     }
 
     private String outcomes() {
+        if (!search.hasAddresses()) {
+            return "controllerAddr resolves to no address";
+        }
         return search.outcomes().isEmpty()
-                ? "controllerAddr resolves to no address"
+                ? "no controller has responded as the leader"
                 : search.outcomes().entrySet().stream()
                         .map(tried -> tried.getKey() + " " + tried.getValue())
                         .collect(Collectors.joining(", "));

@@ -123,6 +123,10 @@ final class LeaderSearch {
         return members;
     }
 
+    boolean hasAddresses() {
+        return !addresses.isEmpty();
+    }
+
     boolean isWithLeader() {
         return standing == Standing.WITH_LEADER;
     }
@@ -154,7 +158,7 @@ final class LeaderSearch {
         return standing == Standing.WITH_LEADER ? address : "";
     }
 
-    /** What became of the last try at each address: text for people; empty if there are no addresses. */
+    /** What became of the last try at each address: text for people; empty until one has failed. */
     SortedMap<String, String> outcomes() {
         return outcomes;
     }

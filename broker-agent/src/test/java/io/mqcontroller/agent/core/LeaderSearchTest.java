@@ -99,6 +99,17 @@ class LeaderSearchTest {
         assertTrue(agent.did(AgentAction.HangUp.class));
     }
 
+    @Test
+    void aSlowGreetingIsNotReportedAsAMissingAddress() {
+        // After a minute without greetings, a controller that is named as the leader gets 8 s.
+        agent.start(identity(1)).pass(60_000).greetedByLeader();
+        String successor = agent.core.status().controller().equals(LEADER) ? OTHER : LEADER;
+        agent.answer(ControllerRequest.Register.class, new ControllerAnswer.NotDone(Reason.NOT_LEADER, "", successor));
+        agent.pass(5_000);
+        String problem = agent.core.status().problem();
+        assertTrue(problem.contains("found for 5 s: no controller has responded as the leader;"), problem);
+    }
+
     private void leaderIsGivenUpAfter(long ms) {
         assertEquals(LEADER, agent.last(AgentAction.Dial.class).address());
         agent.pass(ms - 1);

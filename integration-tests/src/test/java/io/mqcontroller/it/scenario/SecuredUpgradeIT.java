@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Upgrades an older build that enforces authentication, node by node and under load. The Raft term changes only when the leader is
- * stopped, and the master only at the one switchover that the test asks for. {@code .ci/nightly} provides the older build.
+ * Upgrades an older build that enforces authentication, and downgrades it again, node by node and under load. The Raft term changes only
+ * when the leader is stopped, and the master only at the requested switchovers. {@code .ci/nightly} provides the older build.
  */
 class SecuredUpgradeIT {
     private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
@@ -55,8 +55,13 @@ class SecuredUpgradeIT {
             try (Workload workload = Workload.startOrdinary(cluster, 2_000)) {
                 cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
                 GroupView before = cluster.awaitAllInSync();
-                upgradeControllers(workload);
-                upgradeBrokers(workload, before);
+                restartControllers(Product.underTest(), workload);
+                restartBrokers(Product.underTest(), workload, before);
+                cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
+
+                restartBrokers(old, workload, cluster.awaitAllInSync());
+                restartControllers(old, workload);
+                assertEquals(before.masterEpoch() + 2, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
                 cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
                 workload.finishAndCheck();
             }
@@ -64,28 +69,28 @@ class SecuredUpgradeIT {
     }
 
     /** A follower goes first and last, so that each build leads the other or follows it. */
-    private void upgradeControllers(Workload workload) {
+    private void restartControllers(Product release, Workload workload) {
         List<ControllerNode> left = new ArrayList<>(cluster.controllers().nodes());
-        upgrade(cluster.controllers().followerOf(leader()), left, workload);
-        upgrade(leader(), left, workload);
-        upgrade(left.get(0), left, workload);
+        restart(release, cluster.controllers().followerOf(leader()), left, workload);
+        restart(release, leader(), left, workload);
+        restart(release, left.get(0), left, workload);
     }
 
-    private void upgrade(ControllerNode node, List<ControllerNode> left, Workload workload) {
+    private void restart(Product release, ControllerNode node, List<ControllerNode> left, Workload workload) {
         long expectedTerm = term() + (node == leader() ? 1 : 0);
         node.process().terminate(30);
-        node.use(Product.underTest());
+        node.use(release);
         cluster.controllers().start(node);
-        assertTrue(left.remove(node), node.id() + " was upgraded before");
+        assertTrue(left.remove(node), node.id() + " was restarted before");
         cluster.await("all controllers are ready", 60, cluster.controllers()::isReady);
         workload.awaitMore(100);
         assertEquals(expectedTerm, term(), cluster::describe);
     }
 
-    private void upgradeBrokers(Workload workload, GroupView before) {
+    private void restartBrokers(Product release, Workload workload, GroupView before) {
         Broker master = cluster.master();
         Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
-        upgrade(slave, workload);
+        restart(release, slave, workload);
         assertEquals(before.masterEpoch(), cluster.awaitAllInSync().masterEpoch(), cluster::describe);
 
         cluster.await(
@@ -101,14 +106,14 @@ class SecuredUpgradeIT {
                         == 0);
         cluster.awaitAllInSync();
         workload.awaitMore(100);
-        upgrade(master, workload);
+        restart(release, master, workload);
         assertEquals(before.masterEpoch() + 1, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
         assertEquals(slave, cluster.master());
     }
 
-    private void upgrade(Broker broker, Workload workload) {
+    private void restart(Product release, Broker broker, Workload workload) {
         broker.process().terminate(60);
-        broker.use(Product.underTest());
+        broker.use(release);
         broker.start();
         cluster.awaitAllInSync();
         workload.awaitMore(100);

@@ -1,5 +1,6 @@
 package io.mqcontroller.server.tls;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,12 @@ class FirstHandshakeTest {
             pass(channel, 1_000);
             assertTrue(brokersWait.getAndSet(false), "no report in second " + second);
         }
+
+        // EmbeddedChannel.close would cancel the timer itself.
+        channel.pipeline().close();
+        pass(channel, 1_000);
+        assertFalse(brokersWait.get());
+        assertEquals(-1, channel.runScheduledPendingTasks(), "the timer outlives the connection");
     }
 
     private static void pass(EmbeddedChannel channel, long ms) {

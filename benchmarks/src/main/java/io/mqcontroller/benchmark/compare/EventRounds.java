@@ -101,6 +101,9 @@ final class EventRounds {
             heal(event, target, fault);
             print(System.currentTimeMillis(), "  healed; meanwhile " + disruptionSince(healedMs));
         }
+        if (producer.hasBackedOffSince(struckMs)) {
+            table.remark(column, run + " did not recover before the producer backed off; its figures are lower bounds");
+        }
     }
 
     private Disruption disruptionSince(long wallMs) {

@@ -18,6 +18,11 @@ final class PacedProducer implements AutoCloseable {
     /** RocketMQ's default for {@code pollNameServerInterval}. */
     static final long REFRESH_INTERVAL_MS = 30_000;
 
+    /** Two route refreshes. Sends that still fail then have overloaded the client, which may never recover at the same rate. */
+    private static final long OVERLOAD_MS = 2 * REFRESH_INTERVAL_MS;
+
+    private static final int BACK_OFF_S = 15;
+
     private final int ratePerS;
 
     private final ReplicaGroup group;
@@ -26,6 +31,7 @@ final class PacedProducer implements AutoCloseable {
     private final ParsedOutput<String> routes;
     private final Map<String, Long> firstReceivedMs = new LinkedHashMap<>();
     private int parsedLines;
+    private long backedOffAtMs;
 
     PacedProducer(ReplicaGroup group, int ratePerS) {
         this.group = group;
@@ -64,6 +70,7 @@ final class PacedProducer implements AutoCloseable {
         int earlier = sends().size();
         long sinceMs = System.currentTimeMillis();
         Polling.until("sends succeed for " + seconds + " s", () -> {
+            backOffIfOverloaded(sinceMs);
             List<Send> all = sends();
             int streak = 0;
             for (Send send : all.subList(earlier, all.size())) {
@@ -75,6 +82,18 @@ final class PacedProducer implements AutoCloseable {
             }
             return streak >= seconds * ratePerS;
         });
+    }
+
+    private void backOffIfOverloaded(long failingSinceMs) {
+        long nowMs = System.currentTimeMillis();
+        if (nowMs - Math.max(failingSinceMs, backedOffAtMs) >= OVERLOAD_MS) {
+            backedOffAtMs = nowMs;
+            process.input("SKIP " + BACK_OFF_S * ratePerS);
+        }
+    }
+
+    boolean hasBackedOffSince(long wallMs) {
+        return backedOffAtMs >= wallMs;
     }
 
     /** Waits until the consumer has the last second's messages, which cover all queues. */

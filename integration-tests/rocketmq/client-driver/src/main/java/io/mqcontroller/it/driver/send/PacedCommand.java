@@ -21,9 +21,11 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
  * take, with RocketMQ's default timeout and retries. A push consumer shares the producer's routes.
  *
  * <p>Routes are refreshed at the default interval, but the caller sets the phase. A line of the input causes a refresh, and gives the
- * milliseconds until the next one. The response is {@code ROUTE master}.
+ * milliseconds until the next one. The response is {@code ROUTE master}. The line {@code SKIP n} omits the next n sends.
  */
 public final class PacedCommand {
+    private static final String SKIP = "SKIP ";
+
     private PacedCommand() {}
 
     public static void run(String[] args) throws Exception {
@@ -42,8 +44,13 @@ public final class PacedCommand {
         ExecutorService sends = Executors.newCachedThreadPool();
         ScheduledExecutorService timers = Executors.newScheduledThreadPool(2);
         AtomicLong number = new AtomicLong();
+        AtomicLong toSkip = new AtomicLong();
         Future<?> pace = timers.scheduleAtFixedRate(
-                () -> sends.execute(() -> sender.sendOne(args[2] + "-" + number.getAndIncrement())),
+                () -> {
+                    if (toSkip.getAndDecrement() <= 0) {
+                        sends.execute(() -> sender.sendOne(args[2] + "-" + number.getAndIncrement()));
+                    }
+                },
                 0,
                 1_000_000 / Long.parseLong(args[3]),
                 TimeUnit.MICROSECONDS);
@@ -53,6 +60,10 @@ public final class PacedCommand {
         Future<?> refreshes = timers.scheduleAtFixedRate(refresh, 0, refreshIntervalMs, TimeUnit.MILLISECONDS);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
+            if (line.startsWith(SKIP)) {
+                toSkip.set(Long.parseLong(line.substring(SKIP.length())));
+                continue;
+            }
             refreshes.cancel(false);
             refresh.run();
             refreshes =

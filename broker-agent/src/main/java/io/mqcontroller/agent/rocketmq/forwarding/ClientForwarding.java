@@ -34,6 +34,8 @@ public final class ClientForwarding {
     private final BooleanSupplier hasPermit;
     private final long relayMs;
     private final LongSupplier nowMs;
+    private final Forwarder forwarder;
+    private final MasterLookup masters;
     private final Relay relay;
     private final ClientSessions sessions;
     private final ScheduledExecutorService sweeper =
@@ -54,7 +56,9 @@ public final class ClientForwarding {
         this.hasPermit = hasPermit;
         this.relayMs = relayMs;
         this.nowMs = nowMs;
-        relay = new Relay(forwarder, new MasterLookup(broker, hasPermit, () -> stopping), nowMs);
+        this.forwarder = forwarder;
+        masters = new MasterLookup(broker, hasPermit, () -> stopping);
+        relay = new Relay(forwarder, masters, nowMs);
         sessions = new ClientSessions(relay);
     }
 
@@ -108,6 +112,16 @@ public final class ClientForwarding {
         });
     }
 
+    /** Opens the clients' connections to the successor while this master still writes. Does not wait. A cancellation ends the work. */
+    public CompletableFuture<Void> prepare(String successorAddress) {
+        return new Preconnection(forwarder, sessions.clients(), successorAddress, sweeper).start();
+    }
+
+    /** To be called when the agent learns of an election, before the role switch. Does not wait. */
+    public void onMasterKnown(String address) {
+        masters.onElection(Optional.of(address).filter(master -> !masters.isThisBroker(master)));
+    }
+
     /** Forwards from now on what clients address to the master, whenever this broker has no permit. Does not wait. */
     public void beginSwitchover() {
         formerMasterUntilMs = nowMs.getAsLong() + relayMs;
@@ -118,6 +132,7 @@ public final class ClientForwarding {
     /** To be called when this broker has become master. Does not wait. */
     public void onPromotion() {
         expectsClientsUntilMs = nowMs.getAsLong() + ARRIVAL_MS;
+        masters.onElection(Optional.empty());
         onRoleChange();
     }
 

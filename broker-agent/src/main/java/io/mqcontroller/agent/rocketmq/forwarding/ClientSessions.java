@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.heartbeat.ConsumerData;
@@ -38,11 +40,30 @@ final class ClientSessions {
     private final Semaphore copySlots = new Semaphore(MAX_CONCURRENT_COPIES);
     private final Map<Channel, Heartbeat> heartbeats = new ConcurrentHashMap<>();
 
+    private final Map<Channel, ChannelHandlerContext> producers = new ConcurrentHashMap<>();
+
     /** @param group the first of the client's consumer groups; empty for a producer */
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request, String group) {}
 
     ClientSessions(Relay relay) {
         this.relay = relay;
+    }
+
+    /** A producer can send long before its first heartbeat. */
+    void onSend(ChannelHandlerContext client) {
+        Channel channel = client.channel();
+        if (!producers.containsKey(channel) && producers.put(channel, client) == null) {
+            channel.closeFuture().addListener(closed -> producers.remove(channel));
+        }
+    }
+
+    /** The connected clients, producers first. */
+    List<ChannelHandlerContext> clients() {
+        return Stream.concat(
+                        producers.values().stream(),
+                        heartbeats.values().stream().map(Heartbeat::client))
+                .distinct()
+                .toList();
     }
 
     /** Takes a heartbeat or a deregistration that this broker serves. */

@@ -14,6 +14,9 @@ public interface Forwarder {
     CompletableFuture<RemotingCommand> forward(
             ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs);
 
+    /** Opens this client's connection to a broker without sending a request. May wait for the name service. */
+    CompletableFuture<Void> connect(ChannelHandlerContext client, String broker);
+
     /**
      * Makes a broker drop this client's polls. They fail when it has done so, or does not react. A response that is on its way still
      * arrives.

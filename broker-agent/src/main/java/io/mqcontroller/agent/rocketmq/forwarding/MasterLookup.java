@@ -5,28 +5,28 @@ import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** Finds the broker to forward to. Belongs to the thread of the {@link Relay}. */
+/**
+ * Finds the broker to forward to. The agent usually knows it. The name servers are asked only without that knowledge, or when that
+ * broker has not taken a request: the agent of a stopping broker learns of no further election. For any thread; never blocks.
+ */
 @NullMarked
 final class MasterLookup {
-    static final long LOOKUP_PERIOD_MS = 10;
+    static final long LOOKUP_PERIOD_MS = 50;
 
     private final RoutedBroker broker;
     private final BooleanSupplier hasPermit;
     private final BooleanSupplier stopping;
     private final Executor thread = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-master-lookup"));
-    private @Nullable CompletableFuture<Optional<String>> pending;
-    private Optional<String> found = Optional.empty();
-    private boolean doubted = true;
+
+    private Optional<String> elected = Optional.empty();
+    private CompletableFuture<Optional<String>> listed = CompletableFuture.completedFuture(Optional.empty());
+    private boolean doubted;
     private long lookedUpNanos = System.nanoTime();
 
     MasterLookup(RoutedBroker broker, BooleanSupplier hasPermit, BooleanSupplier stopping) {
@@ -35,55 +35,43 @@ final class MasterLookup {
         this.stopping = stopping;
     }
 
-    /** This broker itself after its promotion, or after a switchover that was called off. May block briefly. */
-    Optional<String> current() {
-        Optional<String> known = knownToAgent();
-        if (known.isPresent()) {
-            // Its result would be outdated by the next role change.
-            pending = null;
-            return known;
-        }
-        if (pending == null && (doubted || found.isEmpty()) && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
-            pending = CompletableFuture.supplyAsync(broker::lookUpMaster, thread);
-            found = Optional.empty();
-            doubted = false;
-        }
-        if (pending != null) {
-            await(pending);
-        }
-        return found;
+    /** @param master empty if this broker was elected */
+    synchronized void onElection(Optional<String> master) {
+        elected = master;
+        listed = CompletableFuture.completedFuture(Optional.empty());
+        doubted = false;
     }
 
-    private Optional<String> knownToAgent() {
+    /** This broker itself after its promotion, or after a switchover that was called off. */
+    Optional<String> current() {
         if (hasPermit.getAsBoolean()) {
             return Optional.of(broker.ownAddress());
         }
-        // The agent of a stopping broker learns of no further election.
-        return stopping.getAsBoolean()
-                ? Optional.empty()
-                : broker.followedMaster().map(FollowedMaster::address);
+        return broker.followedMaster()
+                .filter(any -> !stopping.getAsBoolean())
+                .map(FollowedMaster::address)
+                .or(this::lastKnown);
     }
 
-    /** A name server may hang, while the agent is about to learn the master from the controllers. */
-    private void await(CompletableFuture<Optional<String>> lookup) {
-        try {
-            found = lookup.get(LOOKUP_PERIOD_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException stillPending) {
-            return;
-        } catch (ExecutionException e) {
-            LoggerFactory.getLogger("RocketmqBroker").warn("agent: the master could not be looked up", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private synchronized Optional<String> lastKnown() {
+        Optional<String> known =
+                doubted ? elected : listed.getNow(Optional.empty()).or(() -> elected);
+        if ((doubted || known.isEmpty()) && listed.isDone() && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
+            doubted = false;
+            lookedUpNanos = System.nanoTime();
+            listed = CompletableFuture.supplyAsync(broker::lookUpMaster, thread).exceptionally(failure -> {
+                LoggerFactory.getLogger("RocketmqBroker").warn("agent: the master could not be looked up", failure);
+                return Optional.empty();
+            });
         }
-        pending = null;
-        lookedUpNanos = System.nanoTime();
+        return known;
     }
 
     boolean isThisBroker(String master) {
         return master.equals(broker.ownAddress());
     }
 
-    void doubt() {
+    synchronized void doubt() {
         doubted = true;
     }
 }

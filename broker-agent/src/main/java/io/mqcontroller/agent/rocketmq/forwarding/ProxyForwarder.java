@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
@@ -66,15 +67,17 @@ public final class ProxyForwarder implements Forwarder {
             ChannelHandlerContext ctx, RemotingCommand request, String broker, long timeoutMs) {
         CompletableFuture<RemotingCommand> response =
                 new CompletableFuture<RemotingCommand>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
-        Channel client = ctx.channel();
-        try {
-            InetSocketAddress address = HostLookup.resolve(broker).get(0);
-            RemotingCommand copy = copyOf(request);
-            client.eventLoop().execute(() -> send(client, address, copy, response));
-        } catch (IOException | RejectedExecutionException e) {
-            response.completeExceptionally(new NotSentException("cannot connect to " + broker + ": " + e.getMessage()));
-        }
+        RemotingCommand copy = copyOf(request);
+        boolean oneWay = request.isOnewayRPC();
+        withUpstream(ctx.channel(), broker, oneWay, response, upstream -> upstream.send(copy, oneWay, response));
         return response;
+    }
+
+    @Override
+    public CompletableFuture<Void> connect(ChannelHandlerContext ctx, String broker) {
+        CompletableFuture<Void> open = new CompletableFuture<>();
+        withUpstream(ctx.channel(), broker, false, open, upstream -> upstream.whenOpen(open));
+        return open;
     }
 
     @Override
@@ -91,26 +94,39 @@ public final class ProxyForwarder implements Forwarder {
         }
     }
 
-    private void send(
+    /** Runs the action on the client's event loop, or fails the result. */
+    private void withUpstream(
             Channel client,
-            InetSocketAddress broker,
-            RemotingCommand request,
-            CompletableFuture<RemotingCommand> response) {
-        UpstreamConnection upstream = client.attr(UPSTREAM).get();
-        if (upstream == null || !upstream.leadsTo(broker)) {
-            Optional<ProxyHeader> header = headerFor(client);
-            if (header.isEmpty()) {
-                response.completeExceptionally(
-                        new NotSentException("the client's address is not an IP address and port"));
-                return;
-            }
-            if (upstream != null) {
-                upstream.closeWhenIdle();
-            }
-            upstream = new UpstreamConnection(client, broker, header.get(), tls.map(Supplier::get), closeWithinMs);
-            client.attr(UPSTREAM).set(upstream);
+            String broker,
+            boolean oneWay,
+            CompletableFuture<?> result,
+            Consumer<UpstreamConnection> action) {
+        try {
+            InetSocketAddress address = HostLookup.resolve(broker).get(0);
+            client.eventLoop().execute(() -> Optional.of(client)
+                    .filter(present -> oneWay || client.isActive())
+                    .flatMap(present -> upstreamOf(client, address))
+                    .ifPresentOrElse(
+                            action,
+                            () -> result.completeExceptionally(
+                                    new NotSentException("the client has gone, or has no IP address"))));
+        } catch (IOException | RejectedExecutionException e) {
+            result.completeExceptionally(new NotSentException("cannot connect to " + broker + ": " + e.getMessage()));
         }
-        upstream.send(request, response);
+    }
+
+    private Optional<UpstreamConnection> upstreamOf(Channel client, InetSocketAddress broker) {
+        UpstreamConnection last = client.attr(UPSTREAM).get();
+        if (last != null && last.leadsTo(broker)) {
+            return Optional.of(last);
+        }
+        if (last != null) {
+            last.closeWhenIdle();
+        }
+        Optional<UpstreamConnection> opened = headerFor(client)
+                .map(header -> new UpstreamConnection(client, broker, header, tls.map(Supplier::get), closeWithinMs));
+        opened.ifPresent(client.attr(UPSTREAM)::set);
+        return opened;
     }
 
     /** RocketMQ's address of a client is the one that its ACL sees. */

@@ -45,6 +45,8 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private final Set<Integer> pendingPolls = new HashSet<>();
     private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
     private final List<RemotingCommand> unsent = new ArrayList<>();
+    private final Set<Integer> pendingOneWay = new HashSet<>();
+    private final List<CompletableFuture<Void>> awaitingOpen = new ArrayList<>();
     private State state = State.CONNECTING;
     private boolean closesWhenIdle;
 
@@ -96,7 +98,9 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
             open();
             return;
         }
-        SslHandler encryption = tls.get().newHandler(channel.alloc());
+        // Only a handler that names its peer resumes a session.
+        SslHandler encryption =
+                tls.get().newHandler(channel.alloc(), broker.getAddress().getHostAddress(), broker.getPort());
         channel.pipeline().addFirst(encryption);
         encryption.handshakeFuture().addListener(this::onHandshake);
     }
@@ -115,8 +119,10 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
             // A request that has timed out meanwhile is not sent: the client may have sent it elsewhere.
             unsent.stream()
                     .filter(request -> pending.containsKey(request.getOpaque()))
+                    .filter(request -> client.isActive() || pendingOneWay.contains(request.getOpaque()))
                     .forEach(this::write);
             unsent.clear();
+            awaitingOpen.forEach(open -> open.complete(null));
         }
     }
 
@@ -124,9 +130,18 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         state = state == State.OPEN ? State.CLOSED : State.FAILED;
         unsent.clear();
         List.copyOf(pending.values()).forEach(this::fail);
+        awaitingOpen.forEach(this::fail);
     }
 
-    private void fail(CompletableFuture<RemotingCommand> response) {
+    void whenOpen(CompletableFuture<Void> open) {
+        switch (state) {
+            case CONNECTING -> awaitingOpen.add(open);
+            case OPEN -> open.complete(null);
+            case FAILED, CLOSED -> fail(open);
+        }
+    }
+
+    private void fail(CompletableFuture<?> response) {
         response.completeExceptionally(
                 state == State.FAILED
                         ? new NotSentException("cannot connect to " + broker)
@@ -137,12 +152,16 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         return broker.equals(address) && !closesWhenIdle && (state == State.CONNECTING || state == State.OPEN);
     }
 
-    void send(RemotingCommand request, CompletableFuture<RemotingCommand> response) {
+    /** @param oneWay whether the client awaits no response */
+    void send(RemotingCommand request, boolean oneWay, CompletableFuture<RemotingCommand> response) {
         if (state == State.FAILED || state == State.CLOSED) {
             response.completeExceptionally(new NotSentException("cannot connect to " + broker));
             return;
         }
         pending.put(request.getOpaque(), response);
+        if (oneWay) {
+            pendingOneWay.add(request.getOpaque());
+        }
         if (POLLS.contains(request.getCode())) {
             pendingPolls.add(request.getOpaque());
         }
@@ -161,18 +180,19 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private void forget(RemotingCommand request) {
         pending.remove(request.getOpaque());
         pendingPolls.remove(request.getOpaque());
+        pendingOneWay.remove(request.getOpaque());
         if (closesWhenIdle) {
             closeWhenIdle();
         }
     }
 
     /**
-     * Waits for all requests but polls, which would keep a consumer registered that has left. A client may close its connection right
-     * after a one-way request, which is still to be forwarded.
+     * Waits for all requests but polls. Once the client has gone, it waits only for one-way requests: the close makes the broker drop
+     * the others.
      */
     void closeWhenIdle() {
         closesWhenIdle = true;
-        if (pending.size() > pendingPolls.size()) {
+        if (client.isActive() ? pending.size() > pendingPolls.size() : !pendingOneWay.isEmpty()) {
             return;
         }
         if (pending.isEmpty()

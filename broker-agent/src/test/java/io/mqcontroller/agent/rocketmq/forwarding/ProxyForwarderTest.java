@@ -145,7 +145,9 @@ class ProxyForwarderTest {
     @Test
     void onlyAReplicaCanNameTheBornHost() throws Exception {
         client("").close();
-        forward(plain, next());
+        Received direct = next();
+        direct.request().markOnewayRPC();
+        forward(plain, direct);
         Received forwarded = next();
         InetSocketAddress forwarder =
                 (InetSocketAddress) forwarded.ctx().channel().remoteAddress();
@@ -154,10 +156,15 @@ class ProxyForwarderTest {
     }
 
     @Test
-    void theRequestOfAClientThatHasLeftIsForwardedAndThenTheConnectionEnds() throws Exception {
+    void onlyAOneWayRequestOfAClientThatHasLeftIsForwardedAndThenTheConnectionEnds() throws Exception {
         client("").close();
         Received direct = next();
         await().until(() -> !direct.ctx().channel().isOpen());
+        assertInstanceOf(
+                Forwarder.NotSentException.class,
+                assertThrows(ExecutionException.class, forward(plain, direct)::get)
+                        .getCause());
+        direct.request().markOnewayRPC();
         CompletableFuture<RemotingCommand> response = forward(plain, direct);
         Received forwarded = next();
         respond(forwarded);
@@ -208,5 +215,20 @@ class ProxyForwarderTest {
                     IOException.class,
                     assertThrows(ExecutionException.class, lost::get).getCause());
         }
+    }
+
+    @Test
+    void theMasterLearnsThatTheClientOfAPendingSendHasLeft() throws Exception {
+        Socket client = client("");
+        Received direct = next();
+        plain.connect(direct.ctx(), "127.0.0.1:" + server.localListenPort()).get();
+        CompletableFuture<RemotingCommand> response = forward(plain, direct);
+        Received forwarded = next();
+        client.close();
+
+        assertInstanceOf(
+                IOException.class,
+                assertThrows(ExecutionException.class, response::get).getCause());
+        assertTrue(forwarded.ctx().channel().closeFuture().await(TIMEOUT_MS));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
@@ -14,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -312,5 +315,25 @@ class RequestRouterTest extends RoutingFixture {
 
         assertTrue(next(responses).getRemark().endsWith("repeat it on the master " + MASTER));
         assertTrue(servedHere.isEmpty() && forwarded.isEmpty());
+    }
+
+    @Test
+    void aPreparationConnectsEveryClientAndSendsNothing() throws Exception {
+        int clients = 3 * Preconnection.MAX_CONCURRENT;
+        for (int i = 0; i < clients; i++) {
+            router.before(RequestKind.SESSION, this).processRequest(newClient(), request(RequestCode.HEART_BEAT));
+        }
+        CompletableFuture<Void> prepared = forwarding.prepare(MASTER);
+        for (int i = 0; i < clients; i++) {
+            CompletableFuture<Void> open = next(connecting);
+            assertTrue(!prepared.isDone() && connecting.size() < Preconnection.MAX_CONCURRENT);
+            open.complete(null);
+        }
+        prepared.get();
+        assertTrue(forwarded.isEmpty());
+
+        CompletableFuture<Void> unreachable = forwarding.prepare(MASTER);
+        next(connecting).completeExceptionally(new Forwarder.NotSentException("cannot connect"));
+        assertThrows(ExecutionException.class, unreachable::get);
     }
 }

@@ -38,6 +38,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final BlockingQueue<RemotingCommand> responses = new LinkedBlockingQueue<>();
     final BlockingQueue<RemotingCommand> servedHere = new LinkedBlockingQueue<>();
     final BlockingQueue<Forwarded> forwarded = new LinkedBlockingQueue<>();
+    final BlockingQueue<CompletableFuture<Void>> connecting = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> lookups = new LinkedBlockingQueue<>();
     final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
     final ClientForwarding forwarding = new ClientForwarding(this, writes::mayBegin, this, RELAY_MS, nowMs::get);
@@ -163,5 +164,12 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     @Override
     public void withdrawPolls(ChannelHandlerContext client, String broker) {
         withdrawnFrom.add(broker);
+    }
+
+    @Override
+    public CompletableFuture<Void> connect(ChannelHandlerContext client, String broker) {
+        CompletableFuture<Void> open = new CompletableFuture<>();
+        connecting.add(open);
+        return open;
     }
 }

@@ -1,0 +1,56 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.netty.channel.ChannelHandlerContext;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.NullMarked;
+
+/** Opens the forwarding connections of a master's clients before it pauses writes. Only a few open at a time, so that sends keep the CPU. */
+@NullMarked
+final class Preconnection {
+    static final int MAX_CONCURRENT = 2;
+
+    private final Forwarder forwarder;
+    private final String successor;
+    private final Executor thread;
+    private final Iterator<ChannelHandlerContext> clients;
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private int opening;
+
+    /** @param thread a single one, which may wait for the name service */
+    Preconnection(Forwarder forwarder, List<ChannelHandlerContext> clients, String successor, Executor thread) {
+        this.forwarder = forwarder;
+        this.clients = clients.iterator();
+        this.successor = successor;
+        this.thread = thread;
+    }
+
+    /** Fails if the successor cannot be reached. A cancellation opens no more connections. */
+    CompletableFuture<Void> start() {
+        thread.execute(this::openMore);
+        return done;
+    }
+
+    private void openMore() {
+        while (!done.isDone() && clients.hasNext() && opening < MAX_CONCURRENT) {
+            ChannelHandlerContext client = clients.next();
+            opening++;
+            forwarder
+                    .connect(client, successor)
+                    .whenCompleteAsync(
+                            (open, failure) -> {
+                                opening--;
+                                if (failure != null && client.channel().isActive()) {
+                                    done.completeExceptionally(failure);
+                                }
+                                openMore();
+                            },
+                            thread);
+        }
+        if (opening == 0) {
+            done.complete(null);
+        }
+    }
+}

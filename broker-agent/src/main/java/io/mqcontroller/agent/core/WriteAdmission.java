@@ -40,11 +40,6 @@ public final class WriteAdmission {
         holdUntilMs = SharedState.NEVER;
     }
 
-    /** Whether a new write queues behind held ones that are being released. This ends too, or a busy queue might never drain. */
-    public boolean keepsOrder(long nowMs) {
-        return nowMs - HOLD_MS < holdUntilMs;
-    }
-
     public boolean holds(long arrivedMs, long nowMs) {
         return nowMs < Math.min(holdUntilMs, arrivedMs + HOLD_MS);
     }

@@ -13,7 +13,6 @@ import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.CertificateRenewal;
 import io.mqcontroller.agent.rocketmq.config.EffectiveSettings;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
-import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
 import io.mqcontroller.agent.rocketmq.fencing.OwnWrites;
@@ -72,7 +71,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +101,6 @@ final class AgentAssembly {
     private final ScheduledExecutorService housekeeping =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-small-files"));
 
-    private final Executor releaser = Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-held-writes"));
     private final ServicePositions positions;
     private final MasterServices services;
     private final VirtualIp virtualIp;
@@ -114,7 +111,7 @@ final class AgentAssembly {
     private final ClientForwarding forwarding;
     private final Broker2Client toClients;
     private final ConfirmedHaService replication;
-    private final HeldWrites held;
+
     private final BrokerTables tables;
     private final ConsumerClaims claims;
     private final StoreRoleSwitch roles;
@@ -170,10 +167,6 @@ final class AgentAssembly {
         replication =
                 new ConfirmedHaService(this::checkSlavesSoon, this::logOf, this::isInSyncStateSet, tables.topicGuard());
         claims = new ConsumerClaims(broker, tables::replicate);
-        held = new HeldWrites(
-                () -> writes.mayBegin() && replication.commitRule().hasMinimum(),
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                releaser);
 
         replication.learnMembersFrom(() -> Optional.ofNullable(status())
                 .map(AgentStatus::confirmed)
@@ -215,7 +208,6 @@ final class AgentAssembly {
                 tables,
                 writes,
                 services,
-                held,
                 forwarding,
                 peers,
                 durability,
@@ -370,7 +362,12 @@ final class AgentAssembly {
         routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
         routing.serveResends(writes);
         routing.holdEarlyReplies(forwarding::expectsClients);
-        routing.admitWrites(held, writes, replication::commitRule);
+        routing.admit(forwarding.admission());
+        // A thread's first write allocates and clears a buffer for the largest message.
+        forwarding.admission().start(() -> broker.getMessageStore()
+                .getCommitLog()
+                .getPutMessageThreadLocal()
+                .get());
         routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
     }
 
@@ -432,11 +429,7 @@ final class AgentAssembly {
         BrokerAgent.daemons("mqagent-warm-up")
                 .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
                 .start();
-        // A thread's first write allocates and clears a buffer for the largest message.
-        releaser.execute(() -> broker.getMessageStore()
-                .getCommitLog()
-                .getPutMessageThreadLocal()
-                .get());
+
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
         startDatingFiles();
         if (config.get(AgentKeys.COMPANION)) {

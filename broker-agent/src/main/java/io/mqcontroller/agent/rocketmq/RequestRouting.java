@@ -1,22 +1,20 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
-import io.mqcontroller.agent.rocketmq.fencing.AdmittingProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
-import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
-import io.mqcontroller.agent.rocketmq.fencing.SendThreads;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.forwarding.AdmittingExecutor;
 import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.mqcontroller.agent.rocketmq.forwarding.EarlyReplies;
 import io.mqcontroller.agent.rocketmq.forwarding.RepeatedChanges;
 import io.mqcontroller.agent.rocketmq.forwarding.ReplyChannels;
+import io.mqcontroller.agent.rocketmq.forwarding.RequestAdmission;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
@@ -34,7 +32,6 @@ import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.lang.reflect.Field;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +41,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.Pair;
@@ -64,14 +60,13 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         warnOfUnknownRequests();
         AnswerGate gate = new AnswerGate(writes);
         RepeatedChanges repeated = new RepeatedChanges(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        PermittedSendProcessor sends =
-                new PermittedSendProcessor(broker, writes, gate, router.holderOf(RequestKind.SEND));
+        PermittedSendProcessor sends = new PermittedSendProcessor(broker, writes, gate, router.writeHolder());
         sends.registerSendMessageHook(broker.getSendMessageHookList());
         sends.registerConsumeMessageHook(broker.getConsumeMessageHookList());
         for (RequestKind kind : RequestKind.values()) {
             replace(kind.codes(), (local, threads) -> switch (kind) {
                 case SEND -> sends;
-                case OTHER_WRITE -> new PermittedProcessor(local, writes, gate, router.holderOf(kind));
+                case OTHER_WRITE -> new PermittedProcessor(local, writes, gate, router.writeHolder());
                 case POP, ORDERED_POP, ACK, CLAIM -> router.before(kind, claims.confirming(kind, local));
                 case ACCESS_CHANGE -> router.before(kind, repeated.around(local));
                 case ADMIN -> local;
@@ -119,19 +114,28 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     }
 
     /** Needs the processors of all writes to be registered. */
-    void admitWrites(HeldWrites held, WritesInProgress writes, Supplier<CommitRule> rule) {
-        runOn(
-                AdmittingProcessor.SENDS,
-                new SendThreads(broker.getSendMessageExecutor(), held, writes::mayBegin, broker.getBrokerConfig()));
-        // A send-back blocks its thread until it is replicated. Behind it, RocketMQ would reject sends after 200 ms.
+    void admit(RequestAdmission admission) {
+        // A send-back blocks its thread until it is replicated. In the pool of sends, RocketMQ would reject it after
+        // 200 ms.
         runOn(
                 List.of(RequestCode.CONSUMER_SEND_MSG_BACK),
                 broker.getRemotingServer()
                         .getProcessorPair(RequestCode.END_TRANSACTION)
                         .getObject2());
-        List<Integer> codes = new ArrayList<>(RequestKind.codesOf(RequestKind::appends));
-        codes.add(AgentRequest.RESEND_STORE.code());
-        replace(codes, (local, threads) -> new AdmittingProcessor(local, threads, held, writes, rule));
+        for (RequestKind kind : RequestKind.values()) {
+            if (kind.appends() || kind.isAnsweredByDeadline()) {
+                admit(admission, kind, kind.codes());
+            }
+        }
+        admit(admission, RequestKind.ADMIN, List.of(AgentRequest.RESEND_STORE.code()));
+    }
+
+    private void admit(RequestAdmission admission, RequestKind kind, List<Integer> codes) {
+        register(
+                codes,
+                served -> new Pair<>(
+                        admission.before(served.getObject1()),
+                        new AdmittingExecutor(admission, kind, served.getObject2())));
     }
 
     /** Moves the routed requests to a thread that outlives the store, with which RocketMQ stops its own. One keeps their order. */
@@ -156,7 +160,10 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     }
 
     private void runOn(Collection<Integer> codes, ExecutorService threads) {
-        register(codes, served -> new Pair<>(served.getObject1(), threads));
+        register(
+                codes,
+                served -> new Pair<>(
+                        served.getObject1(), AdmittingExecutor.replaceThreads(served.getObject2(), threads)));
     }
 
     private void register(

@@ -11,7 +11,6 @@ import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.config.CertificateRenewal;
-import io.mqcontroller.agent.rocketmq.fencing.HeldWrites;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
@@ -69,7 +68,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final BrokerTables tables;
     private final WritesInProgress writes;
     private final MasterServices services;
-    private final HeldWrites held;
+
     private final ClientForwarding forwarding;
     private final PeerClient peers;
     private final Supplier<Durability> durability;
@@ -108,7 +107,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             BrokerTables tables,
             WritesInProgress writes,
             MasterServices services,
-            HeldWrites held,
             ClientForwarding forwarding,
             PeerClient peers,
             Supplier<Durability> durability,
@@ -126,7 +124,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         this.tables = tables;
         this.writes = writes;
         this.services = services;
-        this.held = held;
+
         this.forwarding = forwarding;
         this.peers = peers;
         this.durability = durability;
@@ -208,14 +206,14 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public void becomeMaster(MasterRole role) throws Exception {
-        held.onPromotion();
+        forwarding.admission().onPromotion();
         roles.becomeMaster(role);
         forwarding.onPromotion();
     }
 
     @Override
     public void becomeSlave(SlaveRole role) throws Exception {
-        held.onDemotion();
+        forwarding.admission().onDemotion();
         if (roles.leading() != null) {
             forwarding.onDemotion();
         }
@@ -242,7 +240,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public void awaitWritesEnd() {
-        held.onDemotion();
+        forwarding.admission().onDemotion();
         writes.awaitNoneOrThrow();
         if (!handedOverToStop) {
             services.flush();
@@ -282,7 +280,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public void acknowledgeBy(SortedSet<Long> members, int recorded) {
         CommitRule rule = replication.ruleFor(members, recorded);
-        held.onSyncStateSet(rule.hasMinimum());
+        forwarding.admission().onSyncStateSet(rule.hasMinimum());
         replication.commitBy(rule);
         tables.onMembersChanged();
     }

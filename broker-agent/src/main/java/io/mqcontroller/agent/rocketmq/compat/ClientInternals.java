@@ -16,6 +16,8 @@ import org.apache.rocketmq.broker.client.ProducerManager;
 import org.apache.rocketmq.broker.longpolling.PopLongPollingService;
 import org.apache.rocketmq.broker.longpolling.PopRequest;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.RequestTask;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,6 +34,14 @@ public final class ClientInternals {
         } catch (ReflectiveOperationException ofLaterRelease) {
             return Optional.empty();
         }
+    }
+
+    public static Channel channelOf(RequestTask task) {
+        return (Channel) HiddenAccess.get(Hidden.TASK_CHANNEL, task);
+    }
+
+    public static RemotingCommand requestOf(RequestTask task) {
+        return (RemotingCommand) HiddenAccess.get(Hidden.TASK_REQUEST, task);
     }
 
     public static Collection<ClientChannelInfo> connectionsOf(ProducerManager producers, String group) {

@@ -92,6 +92,8 @@ public final class CompatibilityTable {
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),
         DISPATCH(STORE + "$ReputMessageService", "doReput", "()V"),
+        TASK_CHANNEL("remoting/netty/RequestTask", "channel", "Lio/netty/channel/Channel;"),
+        TASK_REQUEST("remoting/netty/RequestTask", "request", type("remoting/protocol/RemotingCommand")),
         THREAD_STOPPED("common/ServiceThread", "stopped", "Z"),
         THREAD("common/ServiceThread", "thread", "Ljava/lang/Thread;"),
         THREAD_STARTED("common/ServiceThread", "started", "Ljava/util/concurrent/atomic/AtomicBoolean;"),

@@ -78,7 +78,13 @@ public final class AnswerGate {
                 pipeline.addAfter(encoder.executor(), encoder.name(), "mqagent-ticket", new TlsCheck());
             } else {
                 pipeline.addFirst("mqagent-answer-writer", new AnswerWriter(writes));
-                pipeline.addLast(ImmediateEventExecutor.INSTANCE, "mqagent-codec-bypass", new CodecBypass(encoder));
+                // A response must pass that handler before it takes the bypass.
+                CallsInFlight.of(pipeline.channel());
+                pipeline.addBefore(
+                        ImmediateEventExecutor.INSTANCE,
+                        CallsInFlight.NAME,
+                        "mqagent-codec-bypass",
+                        new CodecBypass(encoder));
             }
             return true;
         } catch (NoSuchElementException closed) {

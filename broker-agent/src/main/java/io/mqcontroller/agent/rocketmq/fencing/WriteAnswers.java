@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.common.AbortProcessException;
@@ -11,6 +12,10 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * Makes the answers to writes that this broker cannot commit. Producers try again elsewhere or later after each of them.
  */
 public final class WriteAnswers {
+    /** Begins with RocketMQ's own words. Other agents recognize it, so it must not change. */
+    private static final String OVERLOADED =
+            "broker busy: the request cannot be served before its client gives up; nothing was stored";
+
     private WriteAnswers() {}
 
     /** The answer to a write of which nothing was stored. */
@@ -22,7 +27,7 @@ public final class WriteAnswers {
     }
 
     /** Begins with RocketMQ's own words, for which operators search. */
-    static RemotingCommand tooFewReplicas(RemotingCommand request, CommitRule rule) {
+    public static RemotingCommand tooFewReplicas(RemotingCommand request, CommitRule rule) {
         return answer(
                 request,
                 ResponseCode.SERVICE_NOT_AVAILABLE,
@@ -30,20 +35,26 @@ public final class WriteAnswers {
                         + "; nothing was stored");
     }
 
-    static RemotingCommand tooManyHeld(RemotingCommand request) {
-        return answer(
-                request,
-                ResponseCode.SERVICE_NOT_AVAILABLE,
-                "too many requests are waiting for this master to accept writes; nothing was stored");
+    public static RemotingCommand overloaded(RemotingCommand request) {
+        return answer(request, ResponseCode.SERVICE_NOT_AVAILABLE, OVERLOADED);
+    }
+
+    /** Whether a forwarder may repeat the request. A repetition would only add to an overload. */
+    public static boolean invitesRetry(RemotingCommand response) {
+        return response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE && !OVERLOADED.equals(response.getRemark());
     }
 
     /** Responds to a request whose processor has already returned. */
     public static void send(ChannelHandlerContext ctx, RemotingCommand request, RemotingCommand response) {
+        send(ctx.channel(), request, response);
+    }
+
+    public static void send(Channel client, RemotingCommand request, RemotingCommand response) {
         if (!request.isOnewayRPC()) {
             response.setOpaque(request.getOpaque());
             response.markResponseType();
             // From the pipeline's end, so that it passes the AnswerGate.
-            ctx.channel().writeAndFlush(response);
+            client.writeAndFlush(response);
         }
     }
 
@@ -74,6 +85,14 @@ public final class WriteAnswers {
     /** The answer to a write whose message may be stored or not. */
     public static RemotingCommand unknown(RemotingCommand request, String why) {
         return answer(request, ResponseCode.SYSTEM_ERROR, "the message may or may not be stored: " + why);
+    }
+
+    /** The response to a request that has begun, shortly before its client would give up. */
+    public static RemotingCommand timedOut(RemotingCommand request) {
+        return answer(
+                request,
+                ResponseCode.SYSTEM_ERROR,
+                "the request may or may not be stored: the master and its in-sync replicas did not finish it in time");
     }
 
     /** Whether a client learns from an answer with this code that its message is stored. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
@@ -37,6 +38,7 @@ public final class ClientForwarding {
     private final Forwarder forwarder;
     private final MasterLookup masters;
     private final Relay relay;
+    private final RequestAdmission admission;
     private final ClientSessions sessions;
     private final ScheduledExecutorService sweeper =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-long-polls"));
@@ -58,8 +60,38 @@ public final class ClientForwarding {
         this.nowMs = nowMs;
         this.forwarder = forwarder;
         masters = new MasterLookup(broker, hasPermit, () -> stopping);
-        relay = new Relay(forwarder, masters, nowMs);
-        sessions = new ClientSessions(relay);
+
+        admission = new RequestAdmission(broker.admissionSettings(), this, broker::commitRule, nowMs);
+        relay = new Relay(forwarder, masters, admission, nowMs);
+        sessions = new ClientSessions(relay, admission::unfinishedSends);
+    }
+
+    public RequestAdmission admission() {
+        return admission;
+    }
+
+    /** The routing table's verdict on sends, as the admission needs it. */
+    Availability availability() {
+        return switch (RequestKind.SEND.routeIn(state(hasPermit.getAsBoolean()))) {
+            case SERVE, COPY -> Availability.WRITABLE;
+            case HOLD -> Availability.BELOW_MINIMUM;
+            case REJECT -> Availability.FENCED;
+            case FORWARD -> {
+                if (relay.isClosed()) {
+                    yield Availability.FENCED;
+                }
+                yield masters.current().isPresent() ? Availability.FORWARDING : Availability.SEEKING_MASTER;
+            }
+        };
+    }
+
+    void onSend(ChannelHandlerContext client) {
+        sessions.onSend(client);
+    }
+
+    CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write) {
+        quietFromMs = nowMs.getAsLong() + QUIET_MS;
+        return relay.forwardOnce(client, write);
     }
 
     public RequestRouter router(WritesInProgress writes) {
@@ -68,7 +100,7 @@ public final class ClientForwarding {
 
     RoutingState state(boolean permitted) {
         if (permitted) {
-            return broker.hasMinimum() ? RoutingState.MASTER : RoutingState.BELOW_MINIMUM;
+            return broker.commitRule().hasMinimum() ? RoutingState.MASTER : RoutingState.BELOW_MINIMUM;
         }
         if (stopping) {
             return RoutingState.STOPPING;
@@ -120,6 +152,7 @@ public final class ClientForwarding {
     /** To be called when the agent learns of an election, before the role switch. Does not wait. */
     public void onMasterKnown(String address) {
         masters.onElection(Optional.of(address).filter(master -> !masters.isThisBroker(master)));
+        admission.onOutageEnd();
     }
 
     /** Forwards from now on what clients address to the master, whenever this broker has no permit. Does not wait. */
@@ -127,6 +160,7 @@ public final class ClientForwarding {
         formerMasterUntilMs = nowMs.getAsLong() + relayMs;
         quietFromMs = nowMs.getAsLong() + QUIET_MS;
         relay.onRoleChange();
+        admission.onOutageEnd();
     }
 
     /** To be called when this broker has become master. Does not wait. */
@@ -165,6 +199,7 @@ public final class ClientForwarding {
 
     private void sweep() {
         relay.onRoleChange();
+        admission.onOutageEnd();
         if (!hasPermit.getAsBoolean()) {
             broker.wakePolls();
         }
@@ -187,7 +222,9 @@ public final class ClientForwarding {
             Thread.sleep(CHECK_MS);
         }
         relay.close();
-        for (long waitedMs = 0; waitedMs < Relay.HOLD_MS && !relay.isIdle(); waitedMs += CHECK_MS) {
+        for (long waitedMs = 0;
+                waitedMs < Relay.HOLD_MS && !(relay.isIdle() && admission.isIdle());
+                waitedMs += CHECK_MS) {
             Thread.sleep(CHECK_MS);
         }
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -35,6 +36,7 @@ final class ClientSessions {
     private static final long MAX_REST_MS = 250;
 
     private final Relay relay;
+    private final IntSupplier waitingSends;
     private final Map<Channel, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
     private final Queue<Channel> order = new ConcurrentLinkedQueue<>();
     private final Semaphore copySlots = new Semaphore(MAX_CONCURRENT_COPIES);
@@ -45,7 +47,8 @@ final class ClientSessions {
     /** @param group the first of the client's consumer groups; empty for a producer */
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request, String group) {}
 
-    ClientSessions(Relay relay) {
+    ClientSessions(Relay relay, IntSupplier waitingSends) {
+        this.waitingSends = waitingSends;
         this.relay = relay;
     }
 
@@ -131,7 +134,7 @@ final class ClientSessions {
     /** Leaves the master's CPU to the sends while they are backed up: a millisecond for each. */
     private void restAfterCopy() {
         CompletableFuture.delayedExecutor(
-                        Math.min(MAX_REST_MS, relay.waitingSends()), TimeUnit.MILLISECONDS, Runnable::run)
+                        Math.min(MAX_REST_MS, waitingSends.getAsInt()), TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {
                     copySlots.release();
                     copyMore();

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.companion.ProxyHeader;
 import io.mqcontroller.agent.rocketmq.config.TlsFiles;
 import io.mqcontroller.agent.rocketmq.forwarding.Forwarder.NotSentException;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.HostLookup;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,12 +12,15 @@ import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
@@ -31,6 +35,14 @@ import org.apache.rocketmq.remoting.protocol.SerializeType;
 public final class ProxyForwarder implements Forwarder {
     /** Field of a request that another broker has forwarded, and that is not forwarded once more. */
     private static final String FORWARDED_FIELD = "_mqcPassedOn";
+
+    /** Begins the remark of a forwarded request, which no signature covers and RocketMQ ignores. */
+    private static final String REMAINING_PREFIX = "_mqcRemainingMs=";
+
+    private static final Pattern REMAINING = Pattern.compile(REMAINING_PREFIX + "(\\d{1,9})");
+
+    /** The master responds this much earlier, so that its verdict reaches the client. */
+    private static final long RETURN_MS = 50;
 
     private static final AttributeKey<UpstreamConnection> UPSTREAM = AttributeKey.valueOf("mqagent-upstream");
 
@@ -58,6 +70,12 @@ public final class ProxyForwarder implements Forwarder {
                 CLOSE_WITHIN_MS);
     }
 
+    /** The time that the forwarder has left for this request; unlimited if it names none. */
+    static long remainingMs(RemotingCommand request) {
+        Matcher remaining = REMAINING.matcher(Objects.requireNonNullElse(request.getRemark(), ""));
+        return remaining.matches() ? Long.parseLong(remaining.group(1)) : Long.MAX_VALUE;
+    }
+
     static boolean isForwarded(RemotingCommand request) {
         return request.getExtFields() != null && request.getExtFields().containsKey(FORWARDED_FIELD);
     }
@@ -68,8 +86,16 @@ public final class ProxyForwarder implements Forwarder {
         CompletableFuture<RemotingCommand> response =
                 new CompletableFuture<RemotingCommand>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         RemotingCommand copy = copyOf(request);
+        long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs - RETURN_MS);
+        // Stamped when it is written, because the connection may still have to open.
+        Runnable stamp = () -> copy.setRemark(REMAINING_PREFIX + Math.max(0, -Clock.msSince(dueNanos)));
         boolean oneWay = request.isOnewayRPC();
-        withUpstream(ctx.channel(), broker, oneWay, response, upstream -> upstream.send(copy, oneWay, response));
+        withUpstream(
+                ctx.channel(),
+                broker,
+                oneWay,
+                response,
+                upstream -> upstream.send(new UpstreamConnection.Outgoing(copy, oneWay, stamp), response));
         return response;
     }
 

@@ -120,6 +120,11 @@ public enum RequestKind {
         return routeIn(RoutingState.BELOW_MINIMUM) == HOLD;
     }
 
+    /** Whether it gets an error when it takes too long. Polls and tools choose their own timeouts, and see {@link UnansweredQueries}. */
+    public boolean isAnsweredByDeadline() {
+        return storesMessage() || this == ACK || this == CLAIM || this == OFFSET_COMMIT || this == SESSION;
+    }
+
     /** Whether it stores a client's message, so that a second attempt can duplicate it. */
     boolean storesMessage() {
         return this == SEND || this == OTHER_WRITE;

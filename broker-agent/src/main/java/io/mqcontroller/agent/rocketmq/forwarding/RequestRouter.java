@@ -35,18 +35,9 @@ public final class RequestRouter {
         this.queries = queries;
     }
 
-    /** Routes the writes for which a processor found no permit. Permitted writes thus pay nothing for routing. */
-    public WriteHolder holderOf(RequestKind kind) {
-        return (ctx, request) -> {
-            if (kind.routeIn(forwarding.state(false)) != Route.FORWARD || ProxyForwarder.isForwarded(request)) {
-                return false;
-            }
-            forwarding
-                    .forward(kind, ctx, request)
-                    .thenAccept(response ->
-                            WriteAnswers.send(ctx, request, response.orElseGet(() -> WriteAnswers.refused(request))));
-            return true;
-        };
+    /** Returns a write to its admission if its processor finds no permit. */
+    public WriteHolder writeHolder() {
+        return (ctx, request) -> forwarding.admission().takeBack(request);
     }
 
     /** Routes the requests of any other kind that arrive at a port. */
@@ -109,7 +100,7 @@ public final class RequestRouter {
                 sessions.onRequest(ctx, request, route);
             }
             return switch (route) {
-                // A request to hold has passed the AdmittingProcessor by now.
+                // A request to hold has passed its admission by now.
                 case SERVE, HOLD, COPY ->
                     permitted || hasUsableCopy(kind) ? serve(ctx, request) : forward(kind, ctx, request);
                 case FORWARD -> forward(kind, ctx, request);

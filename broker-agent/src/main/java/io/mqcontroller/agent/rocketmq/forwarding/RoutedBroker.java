@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -9,7 +10,9 @@ import org.jspecify.annotations.NullMarked;
 public interface RoutedBroker {
     String ownAddress();
 
-    boolean hasMinimum();
+    CommitRule commitRule();
+
+    AdmissionSettings admissionSettings();
 
     Optional<FollowedMaster> followedMaster();
 

@@ -23,8 +23,13 @@ public record RoutedRocketMq(
     }
 
     @Override
-    public boolean hasMinimum() {
-        return rule.get().hasMinimum();
+    public CommitRule commitRule() {
+        return rule.get();
+    }
+
+    @Override
+    public AdmissionSettings admissionSettings() {
+        return new AdmissionSettings(broker.getBrokerConfig(), broker.getMessageStoreConfig());
     }
 
     @Override

@@ -44,11 +44,14 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private final long closeWithinMs;
     private final Set<Integer> pendingPolls = new HashSet<>();
     private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
-    private final List<RemotingCommand> unsent = new ArrayList<>();
+    private final List<Outgoing> unsent = new ArrayList<>();
     private final Set<Integer> pendingOneWay = new HashSet<>();
     private final List<CompletableFuture<Void>> awaitingOpen = new ArrayList<>();
     private State state = State.CONNECTING;
     private boolean closesWhenIdle;
+
+    /** @param oneWay whether the client awaits no response */
+    record Outgoing(RemotingCommand request, boolean oneWay, Runnable beforeWrite) {}
 
     private enum State {
         CONNECTING,
@@ -118,8 +121,8 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
             state = State.OPEN;
             // A request that has timed out meanwhile is not sent: the client may have sent it elsewhere.
             unsent.stream()
-                    .filter(request -> pending.containsKey(request.getOpaque()))
-                    .filter(request -> client.isActive() || pendingOneWay.contains(request.getOpaque()))
+                    .filter(outgoing -> pending.containsKey(outgoing.request().getOpaque())
+                            && (client.isActive() || outgoing.oneWay()))
                     .forEach(this::write);
             unsent.clear();
             awaitingOpen.forEach(open -> open.complete(null));
@@ -152,14 +155,14 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         return broker.equals(address) && !closesWhenIdle && (state == State.CONNECTING || state == State.OPEN);
     }
 
-    /** @param oneWay whether the client awaits no response */
-    void send(RemotingCommand request, boolean oneWay, CompletableFuture<RemotingCommand> response) {
+    void send(Outgoing outgoing, CompletableFuture<RemotingCommand> response) {
+        RemotingCommand request = outgoing.request();
         if (state == State.FAILED || state == State.CLOSED) {
             response.completeExceptionally(new NotSentException("cannot connect to " + broker));
             return;
         }
         pending.put(request.getOpaque(), response);
-        if (oneWay) {
+        if (outgoing.oneWay()) {
             pendingOneWay.add(request.getOpaque());
         }
         if (POLLS.contains(request.getCode())) {
@@ -167,14 +170,15 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         }
         response.whenComplete((received, failure) -> channel.eventLoop().execute(() -> forget(request)));
         if (state == State.OPEN) {
-            write(request);
+            write(outgoing);
         } else {
-            unsent.add(request);
+            unsent.add(outgoing);
         }
     }
 
-    private void write(RemotingCommand request) {
-        channel.writeAndFlush(request).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    private void write(Outgoing outgoing) {
+        outgoing.beforeWrite().run();
+        channel.writeAndFlush(outgoing.request()).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
     private void forget(RemotingCommand request) {

@@ -2,10 +2,11 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.admission.AdmissionQueue;
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -54,10 +55,10 @@ class RelayTest extends RoutingFixture {
         Forwarded first = next(forwarded);
         listedMaster = Optional.of(MASTER);
         first.respond(REFUSED);
-        Forwarded second = next(forwarded);
+        Forwarded second = nextRetry();
         assertEquals(MASTER, second.broker());
         second.response().completeExceptionally(new Forwarder.NotSentException("cannot connect"));
-        next(forwarded).respond(ResponseCode.SUCCESS);
+        nextRetry().respond(ResponseCode.SUCCESS);
         assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
     }
 
@@ -75,7 +76,8 @@ class RelayTest extends RoutingFixture {
     void aSwitchoverThatIsCalledOffReturnsSendsToThisBroker() throws Exception {
         arrive(send());
         permit.grantWithoutEnd(1);
-        assertEquals(ownAddress(), next(forwarded).broker());
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+        assertTrue(forwarded.isEmpty());
     }
 
     @Test
@@ -121,37 +123,38 @@ class RelayTest extends RoutingFixture {
     }
 
     @Test
-    void heldSendsAreBoundedByTheirSize() throws Exception {
-        RemotingCommand large = send();
-        large.setBody(new byte[Relay.MAX_SENDS / 10 * Relay.BYTES_PER_SLOT - 1]);
-        for (int i = 0; i < 10; i++) {
-            arrive(large);
-        }
-        assertTrue(responses.isEmpty());
-        assertEquals(REFUSED, codeFor(send()));
-    }
-
-    @Test
     void aMasterThatNeverBeginsIsNotAwaitedLongerThanAClientWaits() throws Exception {
         follow(true);
         arrive(send());
         Forwarded sent = next(forwarded);
-        nowMs.set(Relay.HOLD_MS);
+        nowMs.set(Relay.HOLD_MS - 1);
         sent.respond(REFUSED);
         assertEquals(REFUSED, next(responses).getCode());
     }
 
     @Test
-    void aFullQueuePausesTheClientUntilItHasRoom() throws Exception {
-        for (int i = 0; i < Relay.MAX_SENDS; i++) {
-            arrive(send());
-        }
-        assertTrue(responses.isEmpty());
-        assertEquals(REFUSED, codeFor(send()));
-        assertFalse(client.channel().config().isAutoRead());
+    void theMasterGetsOnlyTheRemainingTimeAndItsOverloadIsFinal() throws Exception {
+        arrive(send());
+        nowMs.set(2_000);
+        forwarding.onMasterKnown(MASTER);
 
-        nowMs.set(Relay.HOLD_MS);
-        await().until(() -> client.channel().config().isAutoRead());
+        Forwarded sent = next(forwarded);
+        assertEquals(500, sent.timeoutMs());
+        sent.response().complete(WriteAnswers.overloaded(sent.request()));
+        assertTrue(next(responses).getRemark().startsWith("broker busy"));
+    }
+
+    @Test
+    void aLockIsAnsweredWithinItsClientsSecond() throws Exception {
+        arrive(request(RequestCode.LOCK_BATCH_MQ));
+        nowMs.set(799);
+        assertEquals(REFUSED, next(responses).getCode());
+    }
+
+    /** The refusal may still be on its way to the queue, so the clock moves in steps. */
+    private Forwarded nextRetry() throws InterruptedException {
+        await().until(() -> nowMs.addAndGet(AdmissionQueue.SWEEP_MS) > 0 && !forwarded.isEmpty());
+        return next(forwarded);
     }
 
     @Test

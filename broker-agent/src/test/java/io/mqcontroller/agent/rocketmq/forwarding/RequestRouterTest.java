@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
@@ -51,7 +52,11 @@ class RequestRouterTest extends RoutingFixture {
         forwarding.beginSwitchover();
         follow(true);
         for (int code : RequestKind.codesOf(kind -> kind != RequestKind.SESSION)) {
-            assertEquals(REFUSED, codeFor(ProxyForwarder.copyOf(request(code))));
+            arrive(ProxyForwarder.copyOf(request(code)));
+            if (responses.isEmpty()) {
+                nowMs.addAndGet(AdmissionQueue.ELECTION_NOTICE_MS);
+            }
+            assertEquals(REFUSED, next(responses).getCode());
         }
         assertTrue(servedHere.isEmpty());
     }
@@ -144,7 +149,7 @@ class RequestRouterTest extends RoutingFixture {
     private int codeWithoutMaster(RemotingCommand request) throws Exception {
         arrive(request);
         Forwarded sent = next(forwarded);
-        nowMs.addAndGet(Relay.HOLD_MS);
+        nowMs.addAndGet(Math.min(sent.timeoutMs(), 4_500));
         sent.respond(REFUSED);
         return next(responses).getCode();
     }
@@ -165,7 +170,7 @@ class RequestRouterTest extends RoutingFixture {
     void aConsumerThatGotNoOffsetIsNotToldWhereItsQueueEnds() throws Exception {
         stale = true;
         arrive(request(RequestCode.QUERY_CONSUMER_OFFSET, "queueId", "1"));
-        nowMs.set(Relay.QUERY_HOLD_MS);
+        nowMs.set(4_500);
         for (int code : RequestKind.STARTING_POINT.codes()) {
             await().until(() -> codeFor(request(code, "queueId", "1")) == ResponseCode.SYSTEM_BUSY);
             assertEquals(ResponseCode.SUCCESS, codeFor(request(code, "queueId", "2")));
@@ -205,18 +210,18 @@ class RequestRouterTest extends RoutingFixture {
         for (ChannelHandlerContext member : crowd) {
             router.before(RequestKind.PULL, this).processRequest(member, longPull());
         }
-        arrive(request(RequestCode.SEND_MESSAGE_V2));
+        arrive(request(RequestCode.ACK_MESSAGE));
 
-        List<Forwarded> beforeTheSend = new ArrayList<>();
+        List<Forwarded> beforeTheAck = new ArrayList<>();
         for (Forwarded sent = next(forwarded);
-                sent.request().getCode() != RequestCode.SEND_MESSAGE_V2;
+                sent.request().getCode() != RequestCode.ACK_MESSAGE;
                 sent = next(forwarded)) {
-            beforeTheSend.add(sent);
+            beforeTheAck.add(sent);
         }
-        assertEquals(2 * ClientSessions.MAX_CONCURRENT_COPIES, beforeTheSend.size());
+        assertEquals(2 * ClientSessions.MAX_CONCURRENT_COPIES, beforeTheAck.size());
 
-        beforeTheSend.forEach(sent -> sent.respond(ResponseCode.SUCCESS));
-        for (int left = 2 * crowd.size() - beforeTheSend.size(); left > 0; left--) {
+        beforeTheAck.forEach(sent -> sent.respond(ResponseCode.SUCCESS));
+        for (int left = 2 * crowd.size() - beforeTheAck.size(); left > 0; left--) {
             next(forwarded).respond(ResponseCode.SUCCESS);
         }
         await().until(() -> responses.size() == crowd.size());

@@ -1,28 +1,38 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import io.mqcontroller.agent.spi.WritePermit;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 
 /** Surrounds a router with a client, a local processor, a master and a clock that the test controls. */
 @NullMarked
@@ -41,6 +51,8 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final BlockingQueue<CompletableFuture<Void>> connecting = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> lookups = new LinkedBlockingQueue<>();
     final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
+    final BrokerConfig config = new BrokerConfig();
+    final MessageStoreConfig storeConfig = new MessageStoreConfig();
     final ClientForwarding forwarding = new ClientForwarding(this, writes::mayBegin, this, RELAY_MS, nowMs::get);
     final RequestRouter router = forwarding.router(writes);
     final ChannelHandlerContext client = newClient();
@@ -48,23 +60,41 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     volatile Optional<FollowedMaster> followed = Optional.empty();
     volatile Optional<String> listedMaster = Optional.empty();
     volatile CompletableFuture<Void> nameServerResponds = CompletableFuture.completedFuture(null);
+    volatile CommitRule rule = new CommitRule(1, Set.of(1L, 2L), 2, 2);
+    volatile boolean respondsHere = true;
     volatile boolean stale;
     volatile boolean closedToConsumers;
 
-    record Forwarded(RemotingCommand request, String broker, CompletableFuture<RemotingCommand> response) {
+    record Forwarded(
+            RemotingCommand request, String broker, long timeoutMs, CompletableFuture<RemotingCommand> response) {
         void respond(int code) {
             response.complete(RemotingCommand.createResponseCommand(code, null));
         }
     }
 
+    @BeforeEach
+    final void startAdmission() {
+        forwarding.admission().start(() -> {});
+    }
+
+    @AfterEach
+    final void closeAdmission() {
+        forwarding.admission().close();
+    }
+
     final ChannelHandlerContext newClient() {
-        return new EmbeddedChannel(new ChannelInboundHandlerAdapter()) {
-            @Override
-            public ChannelFuture writeAndFlush(Object response) {
-                responses.add((RemotingCommand) response);
-                return newSucceededFuture();
-            }
-        }.pipeline().firstContext();
+        return new EmbeddedChannel(new ChannelOutboundHandlerAdapter() {
+                    @Override
+                    public void write(ChannelHandlerContext ctx, Object response, ChannelPromise promise) {
+                        promise.setSuccess();
+                        responses.add((RemotingCommand) response);
+                    }
+
+                    @Override
+                    public void flush(ChannelHandlerContext ctx) {}
+                })
+                .pipeline()
+                .firstContext();
     }
 
     void follow(boolean responds) {
@@ -90,9 +120,17 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
                 .findFirst()
                 .orElseThrow();
         NettyRequestProcessor processor = kind.storesMessage()
-                ? new PermittedProcessor(this, writes, new AnswerGate(writes), router.holderOf(kind))
+                ? new PermittedProcessor(this, writes, new AnswerGate(writes), router.writeHolder())
                 : router.before(kind, this);
-        Optional.ofNullable(processor.processRequest(client, request)).ifPresent(responses::add);
+        if (kind.appends() || kind.isAnsweredByDeadline()) {
+            NettyRequestProcessor admitted = forwarding.admission().before(processor);
+            Runnable processing =
+                    () -> WriteAnswers.sendResultOf(client, request, () -> admitted.processRequest(client, request));
+            new AdmittingExecutor(forwarding.admission(), kind, ImmediateEventExecutor.INSTANCE)
+                    .submit(new RequestTask(processing, client.channel(), request));
+        } else {
+            Optional.ofNullable(processor.processRequest(client, request)).ifPresent(responses::add);
+        }
         return request;
     }
 
@@ -106,9 +144,9 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     }
 
     @Override
-    public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+    public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
         servedHere.add(request);
-        return RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        return respondsHere ? RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null) : null;
     }
 
     @Override
@@ -122,8 +160,13 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     }
 
     @Override
-    public boolean hasMinimum() {
-        return true;
+    public CommitRule commitRule() {
+        return rule;
+    }
+
+    @Override
+    public AdmissionSettings admissionSettings() {
+        return new AdmissionSettings(config, storeConfig);
     }
 
     @Override
@@ -156,7 +199,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     @Override
     public CompletableFuture<RemotingCommand> forward(
             ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs) {
-        Forwarded sent = new Forwarded(request, broker, new CompletableFuture<>());
+        Forwarded sent = new Forwarded(request, broker, timeoutMs, new CompletableFuture<>());
         forwarded.add(sent);
         return sent.response();
     }

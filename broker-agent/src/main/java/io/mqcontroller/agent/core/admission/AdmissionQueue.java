@@ -1,0 +1,356 @@
+package io.mqcontroller.agent.core.admission;
+
+import io.mqcontroller.agent.core.WriteAdmission;
+import io.mqcontroller.agent.core.admission.ClientRequest.Origin;
+import io.mqcontroller.agent.core.admission.ClientRequest.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps each request from its arrival to its response, and decides whether to serve, hold, forward or reject it. A send waits nowhere
+ * else: it starts only when a thread is free. Connections take turns, and the sends of each keep their order.
+ *
+ * <p>The caller calls {@link #advance}, reports an event, and then carries out {@link #takeDecisions}.
+ */
+public final class AdmissionQueue<R extends ClientRequest> {
+    /** A write with less time left would probably be stored after its client was told to retry. */
+    public static final long MIN_REMAINING_MS = 250;
+
+    /** A forwarder may learn of this broker's election before this broker does. */
+    public static final long ELECTION_NOTICE_MS = 500;
+
+    /** How often deadlines and retries are checked. */
+    public static final long SWEEP_MS = 10;
+
+    /** An append that takes longer is stuck in a stalled disk. The sends behind it may be forwarded. */
+    static final long STUCK_MS = 250;
+
+    /**
+     * @param threads how many sends may be appended concurrently; one more thread forwards
+     * @param requests bounds the requests that wait here or at the next master, as {@code bytes} does
+     * @param budgetMs the time that a send has on arrival
+     */
+    public record Limits(int threads, int requests, long bytes, LongSupplier budgetMs) {}
+
+    /** @param takesThread whether it runs on one of the {@link Limits#threads}, which {@link #onThreadFree} must give back */
+    public record Decision<R>(R request, Verdict verdict, boolean takesThread) {}
+
+    private final Limits limits;
+    private final WriteAdmission window = new WriteAdmission();
+    private final SendCapacity capacity = new SendCapacity();
+    private final Map<R, Entry> unfinished = new LinkedHashMap<>();
+    private final Map<Object, Lane> lanes = new LinkedHashMap<>();
+    private final Set<Lane> awaitingThread = new LinkedHashSet<>();
+    private final List<Decision<R>> decisions = new ArrayList<>();
+
+    private Availability availability = Availability.FENCED;
+    private long nowMs;
+    private long availableSinceMs;
+    private long sweepDueMs = Long.MIN_VALUE;
+    private long arrivals;
+    private int unfinishedSends;
+    private int queued;
+    private long queuedBytes;
+    private int appending;
+    private boolean forwarding;
+
+    /** Whether a send has waited in vain. Until a master takes one, others get one attempt, so that producers try other groups. */
+    private boolean outage;
+
+    private final class Entry {
+        final R request;
+        final long number = ++arrivals;
+        final long arrivedMs = nowMs;
+        long retryAtMs = nowMs;
+        Verdict state = Verdict.HOLD;
+
+        Entry(R request) {
+            this.request = request;
+        }
+    }
+
+    /** The waiting sends of one connection, or a single request of another type. */
+    private final class Lane {
+        final Object key;
+        final NavigableSet<Entry> waiting = new TreeSet<>(Comparator.comparingLong(entry -> entry.number));
+        int running;
+        long startedMs;
+
+        Lane(Object key) {
+            this.key = key;
+        }
+    }
+
+    public AdmissionQueue(Limits limits) {
+        this.limits = limits;
+    }
+
+    /** To be called before each event, and every {@link #SWEEP_MS} unless the queue is empty. */
+    public void advance(long nowMs, Availability now) {
+        this.nowMs = nowMs;
+        if (now != availability) {
+            if (availability == Availability.WRITABLE && now == Availability.FENCED) {
+                window.onLeaseExpiry(nowMs);
+            }
+            availability = now;
+            availableSinceMs = nowMs;
+            sweep();
+        } else if (nowMs >= sweepDueMs) {
+            sweep();
+        }
+    }
+
+    public void onPromotion() {
+        window.onPromotion(nowMs);
+    }
+
+    public void onSyncStateSet(boolean hasMinimum) {
+        window.onSyncStateSet(hasMinimum, nowMs);
+    }
+
+    public void onDemotion() {
+        window.onDemotion();
+        sweep();
+    }
+
+    /** Another master may exist now, or one has taken a forwarded send. */
+    public void onOutageEnd() {
+        outage = false;
+    }
+
+    public void onArrival(R request) {
+        Entry entry = new Entry(request);
+        if (!hasRoomFor(entry)) {
+            decisions.add(new Decision<>(request, Verdict.REJECT_OVERLOADED, false));
+            return;
+        }
+        unfinished.put(request, entry);
+        unfinishedSends += request.type() == Type.SEND ? 1 : 0;
+        count(entry, 1);
+        enqueue(entry);
+    }
+
+    private boolean hasRoomFor(Entry entry) {
+        R request = entry.request;
+        if (queued >= limits.requests() || (queued > 0 && queuedBytes + request.bytes() > limits.bytes())) {
+            return !request.type().storesMessage() && decide(entry) != Verdict.HOLD;
+        }
+        return request.type() != Type.SEND
+                || availability != Availability.WRITABLE
+                || capacity.admits(unfinishedSends, limits.budgetMs().getAsLong(), nowMs);
+    }
+
+    public void onThreadFree(Decision<R> done) {
+        if (done.verdict() == Verdict.SERVE) {
+            appending--;
+        } else {
+            forwarding = false;
+        }
+        Lane lane = laneOf(done.request());
+        lane.running--;
+        awaitingThread.add(lane);
+        do {
+            Lane next = awaitingThread.iterator().next();
+            awaitingThread.remove(next);
+            examine(next);
+        } while (!awaitingThread.isEmpty()
+                && hasThreadFor(availability == Availability.WRITABLE ? Verdict.SERVE : Verdict.FORWARD));
+    }
+
+    /** Nothing of a started request was stored, here or at the next master. It gets its place back. */
+    public void onNotTaken(R request) {
+        Entry entry = unfinished.get(request);
+        if (entry == null) {
+            decisions.add(new Decision<>(request, rejection(), false));
+        } else if (entry.state == Verdict.FORWARD && failsFast(entry)) {
+            end(entry, Verdict.REJECT_NO_MASTER);
+        } else {
+            if (entry.state == Verdict.FORWARD) {
+                entry.retryAtMs = nowMs + SWEEP_MS + (nowMs - entry.arrivedMs) / 10;
+            }
+            move(entry, Verdict.HOLD);
+            enqueue(entry);
+        }
+    }
+
+    /** The request has its response, or needs none. */
+    public void onFinished(R request) {
+        Entry entry = unfinished.get(request);
+        if (entry != null) {
+            remove(entry, entry.state == Verdict.SERVE);
+        }
+    }
+
+    public List<Decision<R>> takeDecisions() {
+        List<Decision<R>> taken = List.copyOf(decisions);
+        decisions.clear();
+        return taken;
+    }
+
+    public boolean isEmpty() {
+        return unfinished.isEmpty();
+    }
+
+    /** Whether requests may be waiting for a change of the {@link Availability}. */
+    public boolean isHolding() {
+        return !lanes.isEmpty() && availability != Availability.WRITABLE && availability != Availability.FORWARDING;
+    }
+
+    public int unfinishedSends() {
+        return unfinishedSends;
+    }
+
+    private Verdict decide(Entry entry) {
+        R request = entry.request;
+        if (request.isAbandoned()) {
+            return Verdict.DROP;
+        } else if (request.type() == Type.OTHER) {
+            return Verdict.SERVE;
+        } else if (isOverdue(entry)) {
+            return rejection();
+        } else if (availability == Availability.WRITABLE
+                || (availability == Availability.BELOW_MINIMUM && request.type() == Type.TRANSACTION_END)) {
+            return Verdict.SERVE;
+        } else if (window.holds(entry.arrivedMs, nowMs)) {
+            return Verdict.HOLD;
+        }
+        return availability == Availability.BELOW_MINIMUM ? rejection() : decideWithoutPermit(entry);
+    }
+
+    private Verdict decideWithoutPermit(Entry entry) {
+        Origin origin = entry.request.origin();
+        if (!entry.request.type().storesMessage()) {
+            return Verdict.SERVE;
+        } else if (availability == Availability.FENCED || origin == Origin.FORMER_MASTER) {
+            return origin != Origin.CLIENT && nowMs - entry.arrivedMs < ELECTION_NOTICE_MS ? Verdict.HOLD : rejection();
+        } else if (availability == Availability.SEEKING_MASTER) {
+            return failsFast(entry) ? rejection() : Verdict.HOLD;
+        }
+        return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
+    }
+
+    private Verdict rejection() {
+        return switch (availability) {
+            case WRITABLE -> Verdict.REJECT_OVERLOADED;
+            case BELOW_MINIMUM -> Verdict.REJECT_TOO_FEW_REPLICAS;
+            case FORWARDING, SEEKING_MASTER, FENCED -> Verdict.REJECT_NO_MASTER;
+        };
+    }
+
+    private boolean failsFast(Entry entry) {
+        return outage && entry.request.type() == Type.SEND;
+    }
+
+    private boolean isOverdue(Entry entry) {
+        return nowMs >= entry.request.deadlineMs() - (entry.state == Verdict.HOLD ? MIN_REMAINING_MS : 0);
+    }
+
+    private void sweep() {
+        sweepDueMs = nowMs + SWEEP_MS;
+        for (Entry entry : List.copyOf(unfinished.values())) {
+            if (isOverdue(entry)) {
+                end(entry, entry.state == Verdict.HOLD ? rejection() : Verdict.TIME_OUT);
+            }
+        }
+        for (Lane lane : List.copyOf(lanes.values())) {
+            examine(lane);
+        }
+    }
+
+    private void enqueue(Entry entry) {
+        Lane lane = laneOf(entry.request);
+        lane.waiting.add(entry);
+        examine(lane);
+    }
+
+    private Lane laneOf(R request) {
+        return lanes.computeIfAbsent(request.type() == Type.SEND ? request.connection() : request, Lane::new);
+    }
+
+    private void examine(Lane lane) {
+        while (!lane.waiting.isEmpty()) {
+            Entry first = lane.waiting.first();
+            Verdict verdict = decide(first);
+            if (verdict != Verdict.HOLD && verdict != Verdict.SERVE && verdict != Verdict.FORWARD) {
+                end(first, verdict);
+            } else if (verdict == Verdict.HOLD || !maybeStart(lane, first, verdict)) {
+                return;
+            }
+        }
+        if (lane.running == 0) {
+            lanes.remove(lane.key);
+            awaitingThread.remove(lane);
+        }
+    }
+
+    private boolean maybeStart(Lane lane, Entry entry, Verdict verdict) {
+        boolean takesThread = verdict == Verdict.FORWARD || entry.request.type() == Type.SEND;
+        if (takesThread) {
+            if (lane.running > 0 && (verdict == Verdict.SERVE || nowMs - lane.startedMs < STUCK_MS)) {
+                return false;
+            }
+            if (!hasThreadFor(verdict)) {
+                awaitingThread.add(lane);
+                return false;
+            }
+            if (lane.running++ == 0) {
+                lane.startedMs = nowMs;
+            }
+            appending += verdict == Verdict.SERVE ? 1 : 0;
+            forwarding |= verdict == Verdict.FORWARD;
+        }
+        lane.waiting.remove(entry);
+        move(entry, verdict);
+        decisions.add(new Decision<>(entry.request, verdict, takesThread));
+        return true;
+    }
+
+    private boolean hasThreadFor(Verdict verdict) {
+        return verdict == Verdict.SERVE ? appending < limits.threads() : !forwarding;
+    }
+
+    private void end(Entry entry, Verdict verdict) {
+        outage |= verdict == Verdict.REJECT_NO_MASTER && entry.request.type() == Type.SEND && isOverdue(entry);
+        remove(entry, false);
+        decisions.add(new Decision<>(entry.request, verdict, false));
+    }
+
+    private void remove(Entry entry, boolean served) {
+        unfinished.remove(entry.request);
+        count(entry, -1);
+        if (entry.state == Verdict.HOLD) {
+            laneOf(entry.request).waiting.remove(entry);
+        }
+        if (entry.request.type() == Type.SEND) {
+            unfinishedSends--;
+            if (availability == Availability.WRITABLE) {
+                capacity.onEnd(
+                        served,
+                        nowMs - Math.max(entry.arrivedMs, availableSinceMs),
+                        limits.budgetMs().getAsLong(),
+                        nowMs);
+            }
+        }
+    }
+
+    private void move(Entry entry, Verdict state) {
+        count(entry, -1);
+        entry.state = state;
+        count(entry, 1);
+    }
+
+    private void count(Entry entry, int sign) {
+        if (entry.state != Verdict.SERVE) {
+            queued += sign;
+            queuedBytes += sign * entry.request.bytes();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.mqcontroller.agent.core.admission;
+
+/** Describes a request to the {@link AdmissionQueue}, which compares requests by identity. */
+public interface ClientRequest {
+    enum Type {
+        /** Starts after the earlier sends of its connection have been appended or forwarded. */
+        SEND,
+        /** Stores a message too, but blocks its thread until it is replicated. It keeps no order. */
+        BLOCKING_WRITE,
+        /** Needs only the permit, because a producer never learns that the end of its transaction was rejected. */
+        TRANSACTION_END,
+        /** Appends on a master, like a pop. Without the permit, its own processor routes it. */
+        SELF_ROUTED_WRITE,
+        /** Appends nothing, so it never waits here. It only has a deadline. */
+        OTHER;
+
+        boolean storesMessage() {
+            return this == SEND || this == BLOCKING_WRITE || this == TRANSACTION_END;
+        }
+    }
+
+    enum Origin {
+        CLIENT,
+        COMPANION,
+        /** Such a request is not forwarded again, or two brokers could pass it to and fro. */
+        FORMER_MASTER
+    }
+
+    Type type();
+
+    Origin origin();
+
+    /** Equal for the requests of one connection. */
+    Object connection();
+
+    long bytes();
+
+    /** When the response is due. */
+    long deadlineMs();
+
+    /** Whether its client has closed the connection. Never true of a one-way request. */
+    boolean isAbandoned();
+}

@@ -1,0 +1,57 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.core.admission.AdmissionQueue;
+import io.mqcontroller.agent.core.admission.ClientRequest;
+import io.mqcontroller.agent.core.admission.Deadlines;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.jspecify.annotations.NullMarked;
+
+/** Derives the limits of the {@link AdmissionQueue} from RocketMQ's keys. */
+@NullMarked
+public record AdmissionSettings(BrokerConfig broker, MessageStoreConfig store) {
+    private static final int DEFAULT_SYNC_FLUSH_TIMEOUT_MS = 5_000;
+
+    /** How long RocketMQ's clients wait for a response. A poll adds its own waiting time. */
+    long clientTimeoutMs(RequestKind kind, int code) {
+        if (code == RequestCode.LOCK_BATCH_MQ || code == RequestCode.UNLOCK_BATCH_MQ) {
+            return 1_000;
+        }
+        return switch (kind) {
+            case SEND, OTHER_WRITE -> sendTimeoutMs();
+            case OFFSET_QUERY, OFFSET_COMMIT -> 5_000;
+            default -> Deadlines.DEFAULT_CLIENT_TIMEOUT_MS;
+        };
+    }
+
+    /** A request does not carry its client's timeout. An operator who lets a send wait longer has clients that do. */
+    private long sendTimeoutMs() {
+        long flushMs = store.getSyncFlushTimeout() > DEFAULT_SYNC_FLUSH_TIMEOUT_MS ? store.getSyncFlushTimeout() : 0;
+        return Math.max(
+                Math.max(Deadlines.DEFAULT_CLIENT_TIMEOUT_MS, flushMs),
+                Math.max(store.getSlaveTimeout(), broker.getWaitTimeMillsInSendQueue()));
+    }
+
+    AdmissionQueue.Limits limits() {
+        return new AdmissionQueue.Limits(
+                broker.getSendMessageThreadPoolNums(),
+                broker.getSendThreadPoolQueueCapacity(),
+                Runtime.getRuntime().maxMemory() / 4,
+                () -> Deadlines.budgetMs(sendTimeoutMs()));
+    }
+
+    ClientRequest.Type typeOf(RequestKind kind, int code) {
+        if (kind == RequestKind.SEND && code != RequestCode.CONSUMER_SEND_MSG_BACK && broker.isAsyncSendEnable()) {
+            return ClientRequest.Type.SEND;
+        } else if (kind.storesMessage()) {
+            return code == RequestCode.END_TRANSACTION
+                    ? ClientRequest.Type.TRANSACTION_END
+                    : ClientRequest.Type.BLOCKING_WRITE;
+        }
+        return kind.appends() || code == AgentRequest.RESEND_STORE.code()
+                ? ClientRequest.Type.SELF_ROUTED_WRITE
+                : ClientRequest.Type.OTHER;
+    }
+}

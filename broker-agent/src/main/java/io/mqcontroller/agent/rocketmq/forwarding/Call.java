@@ -1,0 +1,133 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.core.admission.ClientRequest;
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
+import io.netty.channel.Channel;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/** Holds a client's request from its arrival to its response. */
+@NullMarked
+final class Call implements ClientRequest {
+    private static final int FIELD_OVERHEAD_BYTES = 128;
+    private static final int MAX_MESSAGE_ID_LENGTH = 128;
+
+    private final Arrival arrival;
+    private final Type type;
+    private final long deadlineMs;
+    private final long bytes;
+    private volatile boolean answered;
+
+    /**
+     * @param processing RocketMQ's task, which authenticates the request and calls its processor; it may run again
+     * @param threads RocketMQ's threads for that processor
+     */
+    record Arrival(
+            RequestKind kind, Channel channel, RemotingCommand request, Runnable processing, ExecutorService threads) {
+        /** Includes the client's host, so that no client can use up the time of another. */
+        Optional<String> messageId() {
+            String client = RemotingHelper.parseChannelRemoteAddr(channel);
+            String properties = RequestKind.field(request, "i") + RequestKind.field(request, "properties");
+            return Optional.ofNullable(
+                            MessageDecoder.string2messageProperties(properties).get("UNIQ_KEY"))
+                    .filter(id -> id.length() <= MAX_MESSAGE_ID_LENGTH)
+                    .map(id -> client.substring(0, client.lastIndexOf(':') + 1) + id);
+        }
+
+        /** Whether it is a send that comes from its client's own loop of retries. */
+        boolean isOwnSend() {
+            return kind == RequestKind.SEND && !ProxyForwarder.isForwarded(request);
+        }
+    }
+
+    Call(Arrival arrival, Type type, long deadlineMs) {
+        this.arrival = arrival;
+        this.type = type;
+        this.deadlineMs = deadlineMs;
+        bytes = sizeOf(arrival.request());
+    }
+
+    private static long sizeOf(RemotingCommand request) {
+        long bytes = FIELD_OVERHEAD_BYTES
+                + (request.getBody() == null ? 0L : request.getBody().length)
+                + lengthOf(request.getRemark());
+        if (request.getExtFields() != null) {
+            for (Map.Entry<String, String> field : request.getExtFields().entrySet()) {
+                bytes += FIELD_OVERHEAD_BYTES + lengthOf(field.getKey()) + lengthOf(field.getValue());
+            }
+        }
+        return bytes;
+    }
+
+    private static long lengthOf(@Nullable String text) {
+        return text == null ? 0 : text.length();
+    }
+
+    Arrival arrival() {
+        return arrival;
+    }
+
+    RemotingCommand request() {
+        return arrival.request();
+    }
+
+    /** If not, the deadline only limits the wait before the request starts. */
+    boolean isAnsweredByDeadline() {
+        return arrival.kind().isAnsweredByDeadline() && !request().isOnewayRPC();
+    }
+
+    boolean isAnswered() {
+        return answered;
+    }
+
+    void markAnswered() {
+        answered = true;
+    }
+
+    void respond(RemotingCommand response) {
+        if (!answered) {
+            WriteAnswers.send(arrival.channel(), request(), response);
+        }
+    }
+
+    @Override
+    public Type type() {
+        return type;
+    }
+
+    @Override
+    public Origin origin() {
+        if (ProxyForwarder.isForwarded(request())) {
+            return Origin.FORMER_MASTER;
+        }
+        return ForwardedConnection.isForwarded(arrival.channel()) ? Origin.COMPANION : Origin.CLIENT;
+    }
+
+    @Override
+    public Channel connection() {
+        return arrival.channel();
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public long deadlineMs() {
+        return deadlineMs;
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return !arrival.channel().isActive() && !request().isOnewayRPC();
+    }
+}

@@ -1,0 +1,320 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.admission.AdmissionQueue;
+import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
+import io.mqcontroller.agent.core.admission.Availability;
+import io.mqcontroller.agent.core.admission.ClientRequest.Type;
+import io.mqcontroller.agent.core.admission.Deadlines;
+import io.mqcontroller.agent.core.admission.Verdict;
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.runtime.AgentFailure;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.RequestTask;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Drives the {@link AdmissionQueue}: reports requests and responses to it, and carries out its decisions. For any thread; never blocks. */
+@NullMarked
+public final class RequestAdmission {
+    /** The permit announces no change, so it is polled while requests are held. */
+    private static final long HOLDING_POLL_MS = 1;
+
+    private static final long IDLE_POLL_MS = 100;
+
+    /** RocketMQ's task passes only the request on to its processor. */
+    private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
+
+    private final AdmissionSettings settings;
+    private final ClientForwarding forwarding;
+    private final Supplier<CommitRule> rule;
+    private final LongSupplier nowMs;
+    private final AdmissionQueue<Call> queue;
+    private final Deadlines deadlines = new Deadlines();
+    private final int threadCount;
+    private final ExecutorService threads;
+    private final Thread timer = BrokerAgent.daemons("mqagent-admission").newThread(AgentFailure.ifEnds(this::poll));
+    private volatile long pollMs = IDLE_POLL_MS;
+
+    /** One run of a request's task. */
+    private static final class Attempt {
+        final Decision<Call> decision;
+        boolean continuesLater;
+
+        Attempt(Decision<Call> decision) {
+            this.decision = decision;
+        }
+    }
+
+    RequestAdmission(
+            AdmissionSettings settings, ClientForwarding forwarding, Supplier<CommitRule> rule, LongSupplier nowMs) {
+        this.settings = settings;
+        this.forwarding = forwarding;
+        this.rule = rule;
+        this.nowMs = nowMs;
+        queue = new AdmissionQueue<>(settings.limits());
+        threadCount = settings.limits().threads() + 1;
+        threads = Executors.newFixedThreadPool(threadCount, BrokerAgent.daemons("mqagent-send"));
+    }
+
+    /** @param prepareThread runs once on each of the threads that append sends */
+    public void start(Runnable prepareThread) {
+        for (int i = 0; i < threadCount; i++) {
+            threads.execute(prepareThread);
+        }
+        timer.start();
+    }
+
+    void close() {
+        timer.interrupt();
+        threads.shutdown();
+    }
+
+    public void onPromotion() {
+        report(queue::onPromotion);
+    }
+
+    /** To be called before the set is effective: a write in between would be rejected. */
+    public void onSyncStateSet(boolean hasMinimum) {
+        report(() -> queue.onSyncStateSet(hasMinimum));
+    }
+
+    public void onDemotion() {
+        report(queue::onDemotion);
+    }
+
+    void onOutageEnd() {
+        report(queue::onOutageEnd);
+    }
+
+    synchronized boolean isIdle() {
+        return queue.isEmpty();
+    }
+
+    synchronized int unfinishedSends() {
+        return queue.unfinishedSends();
+    }
+
+    /** The deadline of the request that the calling thread is processing. Any other, and a poll, gets a new one. */
+    long deadlineOf(RequestKind kind, RemotingCommand request) {
+        return attemptOf(request)
+                .map(attempt -> attempt.decision.request())
+                .filter(Call::isAnsweredByDeadline)
+                .map(Call::deadlineMs)
+                .orElseGet(() ->
+                        nowMs.getAsLong() + Deadlines.budgetMs(settings.clientTimeoutMs(kind, request.getCode())));
+    }
+
+    private static Optional<Attempt> attemptOf(RemotingCommand request) {
+        return Optional.ofNullable(CURRENT.get())
+                .filter(attempt -> attempt.decision.request().request().equals(request));
+    }
+
+    void onArrival(Call.Arrival arrival) {
+        Call call = new Call(
+                arrival, settings.typeOf(arrival.kind(), arrival.request().getCode()), assignDeadline(arrival));
+        if (call.isAnsweredByDeadline()) {
+            CallsInFlight.of(arrival.channel()).add(arrival.request(), response -> onResponse(call, response));
+        }
+        report(() -> queue.onArrival(call));
+    }
+
+    private synchronized long assignDeadline(Call.Arrival arrival) {
+        long timeoutMs =
+                settings.clientTimeoutMs(arrival.kind(), arrival.request().getCode());
+        return arrival.isOwnSend()
+                ? deadlines.ofSend(arrival::messageId, timeoutMs, nowMs.getAsLong())
+                : nowMs.getAsLong()
+                        + Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
+    }
+
+    private void onResponse(Call call, RemotingCommand response) {
+        call.markAnswered();
+        boolean failedSend =
+                response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();
+        if (failedSend && response.getCode() == ResponseCode.SYSTEM_BUSY) {
+            // Java up to 5.2.0 and Go do not retry that code.
+            response.setCode(ResponseCode.SERVICE_NOT_AVAILABLE);
+        }
+        Optional<String> retried = failedSend ? call.arrival().messageId() : Optional.empty();
+        report(() -> {
+            retried.ifPresent(message -> deadlines.onFailure(message, call.deadlineMs(), nowMs.getAsLong()));
+            queue.onFinished(call);
+        });
+    }
+
+    /** Takes back the write that the calling thread is processing, because the broker cannot commit it any more. */
+    public boolean takeBack(RemotingCommand request) {
+        Optional<Attempt> current = attemptOf(request);
+        current.ifPresent(attempt -> {
+            attempt.continuesLater = true;
+            report(() -> queue.onNotTaken(attempt.decision.request()));
+        });
+        return current.isPresent();
+    }
+
+    /** Applies the verdict once RocketMQ has authenticated the request. The processor needs an {@link AdmittingExecutor}. */
+    public NettyRequestProcessor before(NettyRequestProcessor local) {
+        return new NettyRequestProcessor() {
+            @Override
+            public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
+                    throws Exception {
+                return process(attemptOf(request).orElseThrow(), ctx, local);
+            }
+
+            @Override
+            public boolean rejectRequest() {
+                return false;
+            }
+        };
+    }
+
+    private @Nullable RemotingCommand process(Attempt attempt, ChannelHandlerContext ctx, NettyRequestProcessor local)
+            throws Exception {
+        Call call = attempt.decision.request();
+        if (call.type() == Type.OTHER) {
+            return local.processRequest(ctx, call.request());
+        } else if (call.isAnswered() || call.isAbandoned()) {
+            finish(call);
+            return null;
+        } else if (attempt.decision.verdict() == Verdict.REJECT_NO_MASTER) {
+            return WriteAnswers.refused(call.request());
+        } else if (call.type() == Type.SEND) {
+            forwarding.onSend(ctx);
+        }
+        if (attempt.decision.verdict() == Verdict.FORWARD) {
+            attempt.continuesLater = true;
+            forwarding.forwardOnce(ctx, call).thenAccept(response -> onForwarded(call, response));
+            return null;
+        } else if (call.type() != Type.TRANSACTION_END && forwarding.availability() == Availability.BELOW_MINIMUM) {
+            takeBack(call.request());
+            return null;
+        }
+        return local.rejectRequest()
+                ? WriteAnswers.overloaded(call.request())
+                : local.processRequest(ctx, call.request());
+    }
+
+    private void onForwarded(Call call, Optional<RemotingCommand> response) {
+        if (response.isEmpty()) {
+            report(() -> queue.onNotTaken(call));
+            return;
+        }
+        call.respond(response.get());
+        report(() -> {
+            queue.onOutageEnd();
+            queue.onFinished(call);
+        });
+    }
+
+    private void finish(Call call) {
+        report(() -> queue.onFinished(call));
+    }
+
+    private void report(Runnable event) {
+        step(event).forEach(this::carryOut);
+    }
+
+    private synchronized List<Decision<Call>> step(Runnable event) {
+        queue.advance(nowMs.getAsLong(), forwarding.availability());
+        event.run();
+        if (queue.isHolding() && pollMs != HOLDING_POLL_MS) {
+            LockSupport.unpark(timer);
+        }
+        pollMs = queue.isHolding() ? HOLDING_POLL_MS : queue.isEmpty() ? IDLE_POLL_MS : AdmissionQueue.SWEEP_MS;
+        return queue.takeDecisions();
+    }
+
+    private void poll() {
+        while (!timer.isInterrupted()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pollMs));
+            if (pollMs != IDLE_POLL_MS) {
+                report(() -> {});
+            }
+        }
+    }
+
+    private void carryOut(Decision<Call> decision) {
+        Call call = decision.request();
+        switch (decision.verdict()) {
+            case SERVE, FORWARD -> startProcessing(decision);
+            case HOLD, DROP -> {}
+            case REJECT_NO_MASTER -> {
+                if (call.type() == Type.SEND && forwarding.availability() == Availability.FENCED) {
+                    // RocketMQ's pipeline must see the send, so that PinnedConnections ends a connection to the wrong
+                    // broker.
+                    startProcessing(decision);
+                } else {
+                    call.respond(WriteAnswers.refused(call.request()));
+                }
+            }
+            case REJECT_TOO_FEW_REPLICAS -> call.respond(WriteAnswers.tooFewReplicas(call.request(), rule.get()));
+            case REJECT_OVERLOADED -> call.respond(WriteAnswers.overloaded(call.request()));
+            case TIME_OUT -> {
+                if (call.isAnsweredByDeadline()) {
+                    CallsInFlight.of(call.connection()).dropSecondResponseTo(call.request());
+                    call.respond(WriteAnswers.timedOut(call.request()));
+                }
+            }
+        }
+    }
+
+    private void startProcessing(Decision<Call> decision) {
+        Call call = decision.request();
+        if (decision.takesThread()) {
+            threads.execute(AgentFailure.ifEnds(() -> work(decision)));
+            return;
+        }
+        try {
+            // As RocketMQ's own kind of task, so that its limits and metrics of that queue apply.
+            call.arrival().threads().submit(new RequestTask(() -> run(decision), call.connection(), call.request()));
+        } catch (RejectedExecutionException full) {
+            call.respond(WriteAnswers.overloaded(call.request()));
+            finish(call);
+        }
+    }
+
+    /** Continues with the next send itself, which saves waking another thread. */
+    private void work(Decision<Call> first) {
+        Decision<Call> next = first;
+        while (next != null) {
+            Decision<Call> current = next;
+            run(current);
+            next = null;
+            for (Decision<Call> decision : step(() -> queue.onThreadFree(current))) {
+                if (next == null && decision.takesThread()) {
+                    next = decision;
+                } else {
+                    carryOut(decision);
+                }
+            }
+        }
+    }
+
+    private void run(Decision<Call> decision) {
+        Attempt attempt = new Attempt(decision);
+        CURRENT.set(attempt);
+        try {
+            decision.request().arrival().processing().run();
+        } finally {
+            CURRENT.remove();
+        }
+        if (!attempt.continuesLater && !decision.request().isAnsweredByDeadline()) {
+            finish(decision.request());
+        }
+    }
+}

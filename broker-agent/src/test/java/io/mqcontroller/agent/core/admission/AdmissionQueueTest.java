@@ -1,0 +1,189 @@
+package io.mqcontroller.agent.core.admission;
+
+import static io.mqcontroller.agent.core.admission.Availability.BELOW_MINIMUM;
+import static io.mqcontroller.agent.core.admission.Availability.FENCED;
+import static io.mqcontroller.agent.core.admission.Availability.FORWARDING;
+import static io.mqcontroller.agent.core.admission.Availability.SEEKING_MASTER;
+import static io.mqcontroller.agent.core.admission.Availability.WRITABLE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.WriteAdmission;
+import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
+import io.mqcontroller.agent.core.admission.ClientRequest.Origin;
+import io.mqcontroller.agent.core.admission.ClientRequest.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class AdmissionQueueTest {
+    private static final long BUDGET_MS = 2_500;
+    private static final long MAX_BYTES = 100;
+    private static final int MAX_REQUESTS = 5;
+
+    private final AdmissionQueue<Request> queue =
+            new AdmissionQueue<>(new AdmissionQueue.Limits(2, MAX_REQUESTS, MAX_BYTES, () -> BUDGET_MS));
+    private long nowMs;
+
+    /** @param name begins with the letter of its connection */
+    private record Request(String name, Type type, Origin origin, long bytes, long deadlineMs)
+            implements ClientRequest {
+        @Override
+        public Object connection() {
+            return name.charAt(0);
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return false;
+        }
+    }
+
+    @Test
+    void sendsWaitForTheLeaseAndASlaveAndKeepTheirOrder() {
+        queue.onPromotion();
+        send("a1");
+        pass(10, BELOW_MINIMUM);
+        send("a2");
+        assertEquals("", run());
+        pass(10, WRITABLE);
+        send("a3");
+        assertEquals("SERVE a1, SERVE a2, SERVE a3", run());
+    }
+
+    @Test
+    void connectionsTakeTurnsOnTheThreads() {
+        pass(0, WRITABLE);
+        Stream.of("a1", "a2", "a3", "b1", "b2", "c1").forEach(this::send);
+        assertEquals("SERVE a1, SERVE b1, SERVE c1, SERVE a2, SERVE b2, SERVE a3", run());
+    }
+
+    @Test
+    void theHoldCountsFromTheLossOfTheLastSlave() {
+        queue.onSyncStateSet(true);
+        pass(60_000, WRITABLE);
+        queue.onSyncStateSet(false);
+        pass(WriteAdmission.HOLD_MS - 10, BELOW_MINIMUM);
+        queue.onSyncStateSet(false);
+        send("a1");
+        assertEquals("", run());
+        pass(10, BELOW_MINIMUM);
+        send("a2");
+        assertEquals("REJECT_TOO_FEW_REPLICAS a1, REJECT_TOO_FEW_REPLICAS a2", run());
+    }
+
+    @Test
+    void sendsWaitForAnExpiredLeaseOnlyAtTheStartOfTheOutage() {
+        pass(0, WRITABLE);
+        pass(1, FENCED);
+        send("a1");
+        assertEquals("", run());
+        pass(WriteAdmission.HOLD_MS, FENCED);
+        send("a2");
+        assertEquals("REJECT_NO_MASTER a1, REJECT_NO_MASTER a2", run());
+    }
+
+    @Test
+    void aDemotionForwardsTheHeldSends() {
+        queue.onPromotion();
+        send("a1");
+        pass(1, FORWARDING);
+        assertEquals("", run());
+        queue.onDemotion();
+        assertEquals("FORWARD a1", run());
+    }
+
+    @Test
+    void aSendThatLostItsPermitIsForwardedBeforeLaterOnes() {
+        pass(0, WRITABLE);
+        Request first = send("a1");
+        Decision<Request> appending = queue.takeDecisions().get(0);
+        send("a2");
+        pass(1, FORWARDING);
+        queue.onNotTaken(first);
+        queue.onThreadFree(appending);
+        assertEquals("FORWARD a1, FORWARD a2", run());
+    }
+
+    @Test
+    void appendsThatAreStuckBlockNoForwardingAndAreAnsweredInTime() {
+        pass(0, WRITABLE);
+        Stream.of("a1", "b1", "a2", "a3").forEach(this::send);
+        assertEquals(2, queue.takeDecisions().size());
+        pass(AdmissionQueue.STUCK_MS, FORWARDING);
+        assertEquals("FORWARD a2, FORWARD a3", run());
+        pass(BUDGET_MS - AdmissionQueue.STUCK_MS, FORWARDING);
+        assertEquals("TIME_OUT a1, TIME_OUT b1", run());
+        assertTrue(queue.isEmpty());
+    }
+
+    @Test
+    void aForwardedSendWaitsForThisBrokersElection() {
+        arrive("a1", Type.SEND, Origin.FORMER_MASTER, 1);
+        arrive("b1", Type.SEND, Origin.COMPANION, 1);
+        send("c1");
+        assertEquals("REJECT_NO_MASTER c1", run());
+        pass(AdmissionQueue.ELECTION_NOTICE_MS - 1, FENCED);
+        queue.onPromotion();
+        pass(1_000, WRITABLE);
+        assertEquals("SERVE a1, SERVE b1", run());
+    }
+
+    @Test
+    void theQueueIsBoundedInBytesAndRequests() {
+        pass(0, SEEKING_MASTER);
+        arrive("a1", Type.SEND, Origin.CLIENT, MAX_BYTES / 2);
+        arrive("a2", Type.SEND, Origin.CLIENT, MAX_BYTES / 2 + 1);
+        Stream.of("a3", "a4", "a5", "a6", "a7").forEach(this::send);
+        arrive("b1", Type.OTHER, Origin.CLIENT, 1);
+        assertEquals("REJECT_OVERLOADED a2, REJECT_OVERLOADED a7, SERVE b1", run());
+        pass(1, WRITABLE);
+        run();
+        arrive("a8", Type.SEND, Origin.CLIENT, MAX_BYTES);
+        assertEquals("SERVE a8", run());
+    }
+
+    @Test
+    void theEndOfATransactionNeedsOnlyThePermit() {
+        queue.onPromotion();
+        arrive("a1", Type.SELF_ROUTED_WRITE, Origin.CLIENT, 1);
+        arrive("a2", Type.TRANSACTION_END, Origin.CLIENT, 1);
+        assertEquals("", run());
+        pass(1, BELOW_MINIMUM);
+        assertEquals("SERVE a2", run());
+    }
+
+    private void pass(long ms, Availability availability) {
+        nowMs += ms;
+        queue.advance(nowMs, availability);
+    }
+
+    private Request send(String name) {
+        return arrive(name, Type.SEND, Origin.CLIENT, 1);
+    }
+
+    private Request arrive(String name, Type type, Origin origin, long bytes) {
+        Request request = new Request(name, type, origin, bytes, nowMs + BUDGET_MS);
+        queue.onArrival(request);
+        return request;
+    }
+
+    /** Finishes every request that starts, and returns the decisions. */
+    private String run() {
+        List<Decision<Request>> all = new ArrayList<>(queue.takeDecisions());
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).takesThread()) {
+                queue.onThreadFree(all.get(i));
+            }
+            queue.onFinished(all.get(i).request());
+            all.addAll(queue.takeDecisions());
+        }
+        return all.stream()
+                .map(decision -> decision.verdict() + " " + decision.request().name())
+                .collect(Collectors.joining(", "));
+    }
+}

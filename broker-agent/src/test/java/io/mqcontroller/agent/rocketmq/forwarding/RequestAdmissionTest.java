@@ -1,0 +1,100 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
+import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import java.util.Set;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks the responses that a master's clients get by their deadlines. */
+@NullMarked
+class RequestAdmissionTest extends RoutingFixture {
+    @BeforeEach
+    void lead() {
+        permit.grantWithoutEnd(1);
+    }
+
+    private static RemotingCommand send(String id) {
+        return request(RequestCode.SEND_MESSAGE_V2, "i", "UNIQ_KEY\1" + id);
+    }
+
+    @Test
+    void anUnconfirmedSendGetsOneResponseAndItsRetryNoMoreTime() throws Exception {
+        respondsHere = false;
+        RemotingCommand stored = arrive(send("a"));
+        next(servedHere);
+        assertFalse(CallsInFlight.isIdle(client.channel()));
+        nowMs.set(2_500);
+        assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
+        WriteAnswers.send(client, stored, RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null));
+        assertTrue(responses.isEmpty() && CallsInFlight.isIdle(client.channel()));
+
+        respondsHere = true;
+        assertEquals(REFUSED, codeFor(send("a")));
+        assertEquals(ResponseCode.SUCCESS, codeFor(send("b")));
+        nowMs.set(3_000);
+        assertEquals(ResponseCode.SUCCESS, codeFor(send("a")), "the application sends it again");
+    }
+
+    @Test
+    void aLongerSlaveTimeoutMovesTheDeadline() throws Exception {
+        storeConfig.setSlaveTimeout(10_000);
+        respondsHere = false;
+        arrive(send("a"));
+        next(servedHere);
+        nowMs.set(9_000);
+        respondsHere = true;
+        assertEquals(ResponseCode.SUCCESS, codeFor(send("b")));
+        nowMs.set(9_500);
+        assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
+    }
+
+    @Test
+    void aForwardedSendKeepsItsDeadline() throws Exception {
+        RemotingCommand late = ProxyForwarder.copyOf(send("a"));
+        late.setRemark("_mqcRemainingMs=100");
+        assertEquals(REFUSED, codeFor(late));
+        assertTrue(servedHere.isEmpty());
+    }
+
+    @Test
+    void ofAClientThatHasGoneOnlyOneWaySendsAreStored() throws Exception {
+        permit.revoke();
+        forwarding.admission().onPromotion();
+        arrive(send("awaited"));
+        RemotingCommand oneWay = send("one-way");
+        oneWay.markOnewayRPC();
+        arrive(oneWay);
+        client.close();
+        permit.grantWithoutEnd(2);
+
+        assertSame(oneWay, next(servedHere));
+        await().until(forwarding.admission()::isIdle);
+    }
+
+    @Test
+    void rejectionsNameTheirCauseUnderACodeThatAllClientsRetry() throws Exception {
+        respondsHere = false;
+        arrive(send("a"));
+        WriteAnswers.send(
+                client, next(servedHere), RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_BUSY, null));
+        assertEquals(REFUSED, next(responses).getCode());
+
+        rule = new CommitRule(1, Set.of(1L), 1, 2);
+        arrive(send("b"));
+        assertEquals(
+                "in-sync replicas not enough: 1 of minInSyncReplicas=2; nothing was stored",
+                next(responses).getRemark());
+    }
+}

@@ -67,7 +67,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             replace(kind.codes(), (local, threads) -> switch (kind) {
                 case SEND -> sends;
                 case OTHER_WRITE -> new PermittedProcessor(local, writes, gate, router.writeHolder());
-                case POP, ORDERED_POP, ACK, CLAIM -> router.before(kind, claims.confirming(kind, local));
+                case PULL, POP, ORDERED_POP, ACK, CLAIM -> router.before(kind, claims.confirming(kind, local));
                 case ACCESS_CHANGE -> router.before(kind, repeated.around(local));
                 case ADMIN -> local;
                 default -> router.before(kind, local);

@@ -475,6 +475,7 @@ public final class CompatibilityTable {
             mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
+            constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
             constant(PROPERTIES, "PROPERTY_MESSAGE_REPLY_TO_CLIENT", MessageConst.PROPERTY_MESSAGE_REPLY_TO_CLIENT),
             constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.ReplicatedTable;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.tables.Table;
 import io.netty.channel.ChannelHandlerContext;
@@ -48,6 +49,7 @@ public final class ConsumerClaims implements ReplicatedState {
     private final QueueLockTable locks;
     private final LockAgeTable lockAges;
     private final FifoTable fifo;
+    private final SubscriptionTable subscriptions;
     private final Optional<FifoTable> liteFifo;
     private final Optional<LiteSubscriptionTable> liteSubscriptions;
 
@@ -68,10 +70,13 @@ public final class ConsumerClaims implements ReplicatedState {
                 .filter(any -> lite)
                 .map(batches -> fifoTable("liteBatches", batches, broker));
         liteSubscriptions = LiteSubscriptions.of(broker).filter(any -> lite).map(LiteSubscriptionTable::new);
+        subscriptions = new SubscriptionTable(
+                broker.getConsumerManager(), broker.getSubscriptionGroupManager(), Clock::monotonicMs);
         Consumer<StandbyTable> add = table -> tables.put(table, replication.apply(table));
         add.accept(locks);
         add.accept(lockAges);
         add.accept(fifo);
+        add.accept(subscriptions);
         liteFifo.ifPresent(add);
         liteSubscriptions.ifPresent(add);
     }
@@ -96,12 +101,15 @@ public final class ConsumerClaims implements ReplicatedState {
         new ArrayDeque<>(tables.keySet()).descendingIterator().forEachRemaining(StandbyTable::follow);
     }
 
-    /** Wraps RocketMQ's processor for pops, acknowledgements or claims. */
+    /** Wraps RocketMQ's processor for pulls, pops, acknowledgements or claims. */
     public NettyRequestProcessor confirming(RequestKind kind, NettyRequestProcessor local) {
         return new NettyRequestProcessor() {
             @Override
             public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
                     throws Exception {
+                if (kind == RequestKind.PULL) {
+                    subscriptions.complete(request);
+                }
                 Optional<Change> change = changeBy(kind, request);
                 if (change.isEmpty()) {
                     return local.processRequest(ctx, request);

@@ -20,14 +20,10 @@ record BrokerRoleSteps(
         RouteHandover routes,
         SmallFileSync smallFiles)
         implements StoreRoleSwitch.Broker {
-    /** For the second write of a request that continues on another thread. It is not counted, but no new one begins. */
-    private static final long UNCOUNTED_WRITES_END_WITHIN_MS = 30;
 
     @Override
     public void stopWriting() throws InterruptedException {
-        services.stop();
-        writes.awaitNoneOrThrow();
-        Thread.sleep(UNCOUNTED_WRITES_END_WITHIN_MS);
+        services.stopAndAwaitWrites();
     }
 
     @Override

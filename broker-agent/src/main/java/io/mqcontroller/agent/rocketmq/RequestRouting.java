@@ -23,9 +23,11 @@ import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
 import io.mqcontroller.agent.rocketmq.queues.QueueDeletionHook;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.resend.ResendProcessor;
 import io.mqcontroller.agent.rocketmq.resend.ResendReceiver;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
@@ -185,6 +187,13 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         ExecutorService queueReader = reader("mqagent-queue-reader");
         ReplicatedQueues queues = ReplicatedQueues.of(StoreInternals.innermost(broker.getMessageStore()));
         LogRanges log = new LogRanges(StoreInternals.innermost(broker.getMessageStore()));
+        ConfirmedHaService replication =
+                (ConfirmedHaService) broker.getMessageStore().getHaService();
+        ParkedRequests parked = tables.parkedRequests();
+        NettyRequestProcessor logState = parked.around(
+                new LogStateProcessor(tables::leads, log, replication::getEpochEntries),
+                logReader,
+                (request, response) -> LogStateProcessor.isForAlignment(request));
         for (RemotingServer port : ports()) {
             port.registerProcessor(
                     AgentRequest.LEASE_QUESTION.code(), new PeerQuestionProcessor(agent::askedByPeer), null);
@@ -192,14 +201,12 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             port.registerProcessor(AgentRequest.AUTHENTICATES.code(), group.guard(credentials), null);
             tables.serveAt(port);
             port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
-            port.registerProcessor(AgentRequest.QUEUE_STATES.code(), group.guard(queues), queueReader);
+            port.registerProcessor(
+                    AgentRequest.QUEUE_STATES.code(), group.guard(parked.around(queues, queueReader)), queueReader);
             port.registerProcessor(AgentRequest.QUEUE_ENTRIES.code(), group.guard(queues), queueReader);
             port.registerRPCHook(new QueueDeletionHook(queues));
 
-            port.registerProcessor(
-                    AgentRequest.LOG_STATE.code(),
-                    group.guard(new LogStateProcessor(broker::isSpecialServiceRunning, log)),
-                    null);
+            port.registerProcessor(AgentRequest.LOG_STATE.code(), group.guard(logState), null);
         }
     }
 
@@ -223,7 +230,9 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
     }
 
     private static ExecutorService reader(String name) {
-        return new ThreadPoolExecutor(
+        ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS), BrokerAgent.daemons(name));
+        thread.prestartCoreThread();
+        return thread;
     }
 }

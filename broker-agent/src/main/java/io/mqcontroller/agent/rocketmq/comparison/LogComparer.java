@@ -33,6 +33,9 @@ public final class LogComparer implements AutoCloseable {
     /** More often than a master forgets what it was told. */
     private static final long LONGEST_PAUSE_MS = 1_000;
 
+    /** A new master first serves the sends that have waited for it. */
+    private static final long AFTER_JOIN_MS = 1_000;
+
     private static final long TIMEOUT_MS = 10_000;
     /** How long it takes at most until a log is cut, or a file deleted, that was about to be. */
     private static final long SETTLES_WITHIN_MS = 500;
@@ -72,6 +75,7 @@ public final class LogComparer implements AutoCloseable {
     private final FollowerLoop loop =
             new FollowerLoop("mqagent-compare", "the comparison of commit logs", LONGEST_PAUSE_MS);
     private SlaveRole compared;
+    private long joinedMs;
     private volatile ComparisonOrder order = new ComparisonOrder(0, 0);
     private volatile LogComparison report;
 
@@ -156,10 +160,15 @@ public final class LogComparer implements AutoCloseable {
             plan.onJoined(nowMs());
             damageTracker.onNewMaster();
             compared = role;
+            joinedMs = nowMs();
         }
         plan.onOrder(order, nowMs());
         LogCopy master = host.logOf(role.masterAddress());
         damageTracker.advance(role, master);
+        long earlyMs = joinedMs + AFTER_JOIN_MS - nowMs();
+        if (earlyMs > 0) {
+            return earlyMs;
+        }
         Optional<ByteRange> part = plan.next(nowMs(), files.confirmedFrom(own.begin()));
         if (part.isPresent()) {
             compare(part.get(), role, master);

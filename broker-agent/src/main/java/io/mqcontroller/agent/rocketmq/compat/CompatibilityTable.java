@@ -280,7 +280,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "createConnection getServiceName"),
-                    overrides(ROCKETMQ + HA_CONNECTION, "getSlaveId"),
+                    overrides(ROCKETMQ + HA_CONNECTION, "getSlaveId changeCurrentState"),
                     overrides(
                             ROCKETMQ + "store/ha/HAConnection",
                             "start shutdown close getSocketChannel getCurrentState getClientAddress",

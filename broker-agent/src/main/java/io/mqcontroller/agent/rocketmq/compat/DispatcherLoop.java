@@ -57,6 +57,15 @@ public final class DispatcherLoop extends Thread {
         }
     }
 
+    /** Waits until the confirmed part of the log is in the queues, but not for a long backlog. */
+    public static void awaitConfirmed(DefaultMessageStore store) {
+        long beganNanos = System.nanoTime();
+        while (store.dispatchBehindBytes() > 0 && System.nanoTime() - beganNanos < TimeUnit.SECONDS.toNanos(1)) {
+            LockSupport.unpark(StoreInternals.threadOf(StoreInternals.dispatcher(store)));
+            LockSupport.parkNanos(BUSY_PAUSE_NANOS / 4);
+        }
+    }
+
     @Override
     public void run() {
         long busyAtNanos = System.nanoTime();

@@ -92,6 +92,10 @@ public final class StoreInternals {
         set(Hidden.SENDER_WRITER, sender, factory.apply((ByteBuffer) get(Hidden.SENDER_HEADER, sender), hooks));
     }
 
+    public static void wakeSender(HAConnection connection) {
+        ((ServiceThread) get(Hidden.SENDER, connection)).wakeup();
+    }
+
     /** Has the client tell the master where its log ends before it waits for what the master sends. */
     public static void makeReportDue(AutoSwitchHAClient client) {
         set(Hidden.LAST_WRITE, client, 0L);

@@ -2,7 +2,10 @@ package io.mqcontroller.agent.rocketmq.fencing;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
+import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
+import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +25,31 @@ public final class MasterServices {
 
     private static final long POLL_NANOS = 1_000_000;
 
+    /** For the second write of a request that continues on another thread. It is not counted, but no new one begins. */
+    private static final long UNCOUNTED_WRITES_END_WITHIN_MS = 30;
+
+    /** A master below the minimum starts its services too. */
+    private static final long WRITABLE_WITHIN_MS = 1_000;
+
+    /** The sends that have waited for the promotion get the CPU first. */
+    private static final long FIRST_WRITES_MS = 300;
+
+    private static final long WRITABLE_POLL_MS = 100;
+
     private final BrokerController broker;
     private final Consumer<Boolean> toggle;
     private final WritesInProgress writes;
     private final ServicePositions positions;
     private volatile boolean running;
     private volatile boolean closed;
+
+    /** Orders a deferred start and a stop. */
+    private final Object toggling = new Object();
+
+    private volatile Optional<FollowerLoop> starter = Optional.empty();
+
+    /** True at first, because RocketMQ enables pop revival by the configured broker id. */
+    private volatile boolean needsStop = true;
 
     /** @param toggle starts or stops RocketMQ's services */
     public MasterServices(
@@ -46,14 +68,59 @@ public final class MasterServices {
     public void prepare() {
         // Outcomes from an earlier time as master may name queue offsets that other transactions have now.
         TransactionThreads.discardOutcomes(broker);
+        needsStop = true;
         running = true;
         positions.startTimer();
     }
 
+    /** Starts the services shortly after the group has become writable. Does not block. */
     public void start() {
-        toggle.accept(true);
+        FollowerLoop loop = new FollowerLoop("mqagent-start-services", "the start of the master's services", 1_000);
+        cancelStart();
+        starter = Optional.of(loop);
+        loop.startAfter(WRITABLE_POLL_MS, new DeferredStart(loop), failure -> {});
         // On a slave this thread sleeps for 5 s and then forgets what was popped, even if it is master by then.
         broker.getPopMessageProcessor().getPopBufferMergeService().wakeup();
+    }
+
+    private final class DeferredStart implements FollowerLoop.Round {
+        private final FollowerLoop loop;
+        private final long sinceNanos = System.nanoTime();
+        private boolean due;
+
+        DeferredStart(FollowerLoop loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public long run() {
+            if (!due) {
+                due = isWritable() || Clock.msSince(sinceNanos) >= WRITABLE_WITHIN_MS;
+                return due ? FIRST_WRITES_MS : WRITABLE_POLL_MS;
+            }
+            synchronized (toggling) {
+                if (!loop.isEnded()) {
+                    toggle.accept(true);
+                    // A close does not wait for this lock.
+                    if (closed) {
+                        toggle.accept(false);
+                    }
+                }
+            }
+            loop.end();
+            return 0;
+        }
+    }
+
+    private boolean isWritable() {
+        return writes.mayBegin()
+                && ((ConfirmedHaService) broker.getMessageStore().getHaService())
+                        .commitRule()
+                        .hasMinimum();
+    }
+
+    private void cancelStart() {
+        starter.ifPresent(FollowerLoop::end);
     }
 
     /** Stores what the services have buffered or begun, and records their progress. The writes of clients must have ended. */
@@ -87,8 +154,23 @@ public final class MasterServices {
 
     /** Returns when their threads have ended. */
     public void stop() {
-        abandonWrites();
-        toggle.accept(false);
+        cancelStart();
+        synchronized (toggling) {
+            abandonWrites();
+            toggle.accept(false);
+        }
+    }
+
+    /** Stops the services, and returns when nothing can be appended any more. A broker that was a slave has nothing to wait for. */
+    public void stopAndAwaitWrites() throws InterruptedException {
+        if (needsStop) {
+            stop();
+        }
+        writes.awaitNoneOrThrow();
+        if (needsStop) {
+            Thread.sleep(UNCOUNTED_WRITES_END_WITHIN_MS);
+        }
+        needsStop = false;
     }
 
     /**
@@ -97,6 +179,7 @@ public final class MasterServices {
      * @param thread runs until the broker has ended
      */
     public void close(ScheduledExecutorService thread) {
+        cancelStart();
         abandonWrites();
         closed = true;
         // RocketMQ stops it only seconds later. Until then it would log each rejected delivery, ten times a second.

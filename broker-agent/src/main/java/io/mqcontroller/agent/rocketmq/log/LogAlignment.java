@@ -64,10 +64,16 @@ public final class LogAlignment {
      *     this log has: before there is another master they must not be cut off
      */
     public Optional<Plan> plan() throws IOException, InterruptedException, ImpossibleException {
+        Optional<MasterLog.Outline> outline = master.outline();
+        if (outline.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            requireSameFileSize();
-            Plan plan = planAgainstLog();
-            return master.leads() ? Optional.of(plan) : Optional.empty();
+            requireSameFileSize(outline.get().fileSize());
+            Plan plan = planAgainstLog(outline.get());
+            // The broker may have restarted since its first response, so a change needs its role again.
+            boolean changesNothing = !plan.cuts() && plan.epochs().equals(myEpochs);
+            return changesNothing || master.leads() ? Optional.of(plan) : Optional.empty();
         } catch (ImpossibleException e) {
             if (master.leads()) {
                 throw e;
@@ -78,8 +84,7 @@ public final class LogAlignment {
     }
 
     /** The log marks the end of each file, and a broker cannot read beyond a mark that lies within one of its own files. */
-    private void requireSameFileSize() throws IOException, InterruptedException, ImpossibleException {
-        long wanted = master.fileSize();
+    private void requireSameFileSize(long wanted) throws ImpossibleException {
         if (wanted != mine.fileSize()) {
             throw new ImpossibleException(
                     "its mappedFileSizeCommitLog is " + mine.fileSize() + ", and its master's is " + wanted
@@ -111,13 +116,14 @@ public final class LogAlignment {
         return master.holds(offset, Arrays.copyOf(message, Math.min(message.length, MessageBytes.IDENTITY_BYTES)));
     }
 
-    private Plan planAgainstLog() throws IOException, InterruptedException, ImpossibleException {
+    private Plan planAgainstLog(MasterLog.Outline outline)
+            throws IOException, InterruptedException, ImpossibleException {
         long end = mine.end();
-        MasterLog.Epochs theirs = master.epochs();
+        MasterLog.Epochs theirs = outline.epochs();
         Optional<Start> agreed = EpochHistory.agreement(myEpochs, end, theirs.starts(), theirs.end());
         boolean proven = agreed.isPresent() && agreed.get().epoch() != EpochHistory.BEFORE_CONTROLLERS;
         // What follows the end of this log may have expired there.
-        boolean goesOn = end > 0 && (end >= theirs.end() || master.begin() <= end);
+        boolean goesOn = end > 0 && (end >= theirs.end() || outline.begin() <= end);
         long sameUntil = proven ? Math.min(agreed.get().offset(), mine.surelyWholeUntil()) : NOT_PROVEN;
         if (sameUntil > 0) {
             requireCommonHistory(sameUntil);

@@ -2,9 +2,13 @@ package io.mqcontroller.agent.rocketmq.log;
 
 import io.netty.channel.ChannelHandlerContext;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.KVTable;
@@ -27,12 +31,39 @@ public final class LogStateProcessor implements NettyRequestProcessor {
 
     static final String AGE = "ageMs.";
 
+    /** A field of the request. The response then waits for a promotion, and has the log's end and its epochs. */
+    static final String ALIGNS = "aligns";
+
+    static final String END = "commitLogMaxOffset";
+
+    /** Each epoch and its start offset, all separated by spaces. */
+    static final String EPOCHS = "epochs";
+
     private final BooleanSupplier leads;
+    private final Supplier<List<EpochEntry>> epochs;
     private final LogRanges log;
 
-    public LogStateProcessor(BooleanSupplier leads, LogRanges log) {
+    public LogStateProcessor(BooleanSupplier leads, LogRanges log, Supplier<List<EpochEntry>> epochs) {
+        this.epochs = epochs;
         this.leads = leads;
         this.log = log;
+    }
+
+    public static boolean isForAlignment(RemotingCommand request) {
+        return request.getExtFields() != null && request.getExtFields().containsKey(ALIGNS);
+    }
+
+    private void addEpochs(Map<String, String> state) {
+        StringJoiner starts = new StringJoiner(" ");
+        for (EpochEntry entry : epochs.get()) {
+            starts.add(entry.getEpoch() + " " + entry.getStartOffset());
+        }
+        state.put(EPOCHS, starts.toString());
+        state.put(END, Long.toString(log.end()));
+        // They are a master's only if the broker has the role both before and after they are read.
+        if (!leads.getAsBoolean()) {
+            state.put(LEADS, "false");
+        }
     }
 
     @Override
@@ -45,9 +76,12 @@ public final class LogStateProcessor implements NettyRequestProcessor {
                 Long.toString(log.begin()),
                 FILE_SIZE,
                 Long.toString(log.fileSize()))));
+        if (isForAlignment(request)) {
+            addEpochs(state.getTable());
+        }
         String from =
                 request.getExtFields() == null ? "" : request.getExtFields().getOrDefault(AGES_FROM, "");
-        if (from.matches("\\d{1,18}")) {
+        if (!from.isEmpty() && from.matches("\\d{1,18}")) {
             log.fileAgesMs(Long.parseLong(from))
                     .forEach((offset, ms) -> state.getTable().put(AGE + offset, Long.toString(ms)));
         }

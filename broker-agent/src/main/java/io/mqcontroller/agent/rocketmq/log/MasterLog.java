@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.log;
 import io.mqcontroller.agent.core.EpochHistory;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** The commit log of a master, with which a slave's log has to agree. Each call may wait for another broker. */
 public interface MasterLog {
@@ -12,6 +13,14 @@ public interface MasterLog {
      * @param end where the log ended when the epochs were read
      */
     record Epochs(List<EpochHistory.Start> starts, long end) {}
+
+    /** What each alignment needs to know of a master's log. */
+    record Outline(long fileSize, Epochs epochs, long begin) {}
+
+    /** Empty if the broker is no master. May wait for its promotion. */
+    default Optional<Outline> outline() throws IOException, InterruptedException {
+        return leads() ? Optional.of(new Outline(fileSize(), epochs(), begin())) : Optional.empty();
+    }
 
     /** Whether the broker is a master now; a broker that has just started is none, whatever it was before. */
     boolean leads() throws IOException, InterruptedException;

@@ -15,8 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.StringTokenizer;
 import java.util.TreeMap;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -63,6 +65,35 @@ public final class ReplicaLog implements MasterLog {
         }
     }
 
+    /** One request, unless the broker has an older agent or none. */
+    @Override
+    public Optional<Outline> outline() throws IOException, InterruptedException {
+        RemotingCommand request = group.request(AgentRequest.LOG_STATE.code());
+        request.addExtField(LogStateProcessor.ALIGNS, "true");
+        Map<String, String> state = state(request);
+        if (!Boolean.parseBoolean(state.get(LogStateProcessor.LEADS))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Outline(
+                fileSizeIn(state),
+                state.containsKey(LogStateProcessor.EPOCHS) ? epochsIn(state) : epochs(),
+                beginIn(state)));
+    }
+
+    private Epochs epochsIn(Map<String, String> state) throws IOException {
+        try {
+            List<EpochHistory.Start> starts = new ArrayList<>();
+            StringTokenizer numbers = new StringTokenizer(state.get(LogStateProcessor.EPOCHS));
+            while (numbers.hasMoreTokens()) {
+                starts.add(new EpochHistory.Start(
+                        Integer.parseInt(numbers.nextToken()), Long.parseLong(numbers.nextToken())));
+            }
+            return new Epochs(starts, Long.parseLong(state.get(LogStateProcessor.END)));
+        } catch (NumberFormatException | NoSuchElementException e) {
+            throw new IOException(address + " reports malformed epochs", e);
+        }
+    }
+
     @Override
     public Epochs epochs() throws IOException, InterruptedException {
         EpochEntryCache found = RemotingSerializable.decode(
@@ -82,13 +113,18 @@ public final class ReplicaLog implements MasterLog {
     /** Whether the replica is master: only masters deliver delayed messages, and they tell how far they are. */
     @Override
     public boolean leads() throws IOException, InterruptedException {
-        return Boolean.parseBoolean(state(LogStateProcessor.LEADS));
+        return Boolean.parseBoolean(
+                state(group.request(AgentRequest.LOG_STATE.code())).get(LogStateProcessor.LEADS));
     }
 
     @Override
     public long begin() throws IOException, InterruptedException {
+        return beginIn(state(group.request(AgentRequest.LOG_STATE.code())));
+    }
+
+    private long beginIn(Map<String, String> state) throws IOException {
         try {
-            return Math.max(0, Long.parseLong(state(LogStateProcessor.BEGIN)));
+            return Math.max(0, Long.parseLong(state.get(LogStateProcessor.BEGIN)));
         } catch (NumberFormatException e) {
             throw new IOException(address + " does not report where its log begins", e);
         }
@@ -96,8 +132,11 @@ public final class ReplicaLog implements MasterLog {
 
     @Override
     public long fileSize() throws IOException, InterruptedException {
-        String size =
-                askAgent().map(state -> state.get(LogStateProcessor.FILE_SIZE)).orElse(null);
+        return fileSizeIn(askAgent(group.request(AgentRequest.LOG_STATE.code())).orElse(Map.of()));
+    }
+
+    private long fileSizeIn(Map<String, String> state) throws IOException, InterruptedException {
+        String size = state.get(LogStateProcessor.FILE_SIZE);
         if (size == null) {
             Properties configuration = new Properties();
             configuration.load(new ByteArrayInputStream(
@@ -124,19 +163,14 @@ public final class ReplicaLog implements MasterLog {
         return ages;
     }
 
-    private String state(String name) throws IOException, InterruptedException {
-        Optional<Map<String, String>> ofAgent = askAgent();
-        return (ofAgent.isPresent()
-                        ? ofAgent.get()
-                        : table(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_RUNTIME_INFO, null)))
-                .get(name);
+    private Map<String, String> state(RemotingCommand request) throws IOException, InterruptedException {
+        Optional<Map<String, String>> ofAgent = askAgent(request);
+        return ofAgent.isPresent()
+                ? ofAgent.get()
+                : table(RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_RUNTIME_INFO, null));
     }
 
     /** The state of the log; empty if the broker has no agent that tells it. */
-    private Optional<Map<String, String>> askAgent() throws IOException, InterruptedException {
-        return askAgent(group.request(AgentRequest.LOG_STATE.code()));
-    }
-
     private Optional<Map<String, String>> askAgent(RemotingCommand request) throws IOException, InterruptedException {
         try {
             return Optional.of(table(request));

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
 import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 public final class FollowerLoop {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    private final JoinPace pace = new JoinPace();
+    private final FirstRetries retries = new FirstRetries();
     private final Semaphore wakeUps = new Semaphore(0);
     private final String threadName;
     private final FailureLog failures;
@@ -39,9 +38,12 @@ public final class FollowerLoop {
 
     /** @param onFailure is called on the loop's thread after each failed round */
     public void start(Round round, Consumer<Throwable> onFailure) {
-        BrokerAgent.daemons(threadName)
-                .newThread(AgentFailure.ifEnds(() -> run(round, onFailure)))
-                .start();
+        startAfter(0, round, onFailure);
+    }
+
+    /** Begins with a pause, which {@link #wake} ends. */
+    public void startAfter(long pauseMs, Round round, Consumer<Throwable> onFailure) {
+        SpareThreads.run(threadName, AgentFailure.ifEnds(() -> run(pauseMs, round, onFailure)));
     }
 
     /** Ends the current pause, or the next one if a round is running. */
@@ -59,15 +61,20 @@ public final class FollowerLoop {
         return ended;
     }
 
-    private void run(Round round, Consumer<Throwable> onFailure) {
+    private void run(long firstPauseMs, Round round, Consumer<Throwable> onFailure) {
         try {
+            pause(firstPauseMs);
             while (!ended) {
-                if (wakeUps.tryAcquire(attempt(round, onFailure), TimeUnit.MILLISECONDS)) {
-                    wakeUps.drainPermits();
-                }
+                pause(attempt(round, onFailure));
             }
         } catch (InterruptedException e) {
             ended = true;
+        }
+    }
+
+    private void pause(long ms) throws InterruptedException {
+        if (wakeUps.tryAcquire(ms, TimeUnit.MILLISECONDS)) {
+            wakeUps.drainPermits();
         }
     }
 
@@ -75,6 +82,7 @@ public final class FollowerLoop {
         try {
             long pauseMs = round.run();
             failures.onSuccess();
+            retries.onSuccess();
             return pauseMs;
         } catch (InterruptedException e) {
             throw e;
@@ -84,7 +92,7 @@ public final class FollowerLoop {
             if (!ended) {
                 failures.onFailure(e, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
             }
-            return pace.retryMs(retryMs);
+            return retries.nextPauseMs(retryMs);
         }
     }
 }

@@ -6,7 +6,7 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
-import io.mqcontroller.agent.rocketmq.peers.JoinPace;
+import io.mqcontroller.agent.rocketmq.peers.FirstRetries;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.runtime.Clock;
@@ -66,7 +66,7 @@ class AgentHaClient extends WakeableHaClient {
     private volatile Optional<BulkCopy> bulk = Optional.empty();
 
     private long endAtHandshake;
-    private volatile JoinPace pace = new JoinPace();
+    private volatile FirstRetries retries = new FirstRetries();
 
     AgentHaClient(
             AutoSwitchHAService service,
@@ -113,6 +113,7 @@ class AgentHaClient extends WakeableHaClient {
         return known
                 && !store.isShutdown()
                 && !reserve.isReached()
+                && interruptibly(() -> preparation.awaitPlan(master))
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
                 && super.connectMaster();
     }
@@ -120,7 +121,7 @@ class AgentHaClient extends WakeableHaClient {
     @Override
     public void init() throws IOException {
         super.init();
-        pace = new JoinPace();
+        retries = new FirstRetries();
         StoreInternals.afterEachRead(this, (read, bytes) -> {
             if (bytes > 0) {
                 onBytesRead();
@@ -156,7 +157,7 @@ class AgentHaClient extends WakeableHaClient {
 
     @Override
     protected void waitForRunning(long ms) {
-        super.waitForRunning(pace.retryMs(ms));
+        super.waitForRunning(retries.nextPauseMs(ms));
     }
 
     /** A group that lacks this slave to accept writes gets it as fast as possible. */
@@ -257,6 +258,7 @@ class AgentHaClient extends WakeableHaClient {
             synced = Optional.empty();
             bulk = Optional.empty();
         } else if (state == HAConnectionState.TRANSFER) {
+            retries.onSuccess();
             if (store.isSyncDiskFlush()) {
                 LogRanges log = new LogRanges(store);
                 synced = Optional.of(new SyncedConfirmations(log.surelySyncedUntil(), log::end, log::sync));

@@ -72,6 +72,9 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private SlaveLogPreparation preparation;
     private LogResidue residue;
 
+    /** The thread that is in {@link #changeToMaster}; null: none. */
+    private volatile Thread promoting;
+
     /**
      * @param progressed called when a slave has caught up or has gone; must not block
      * @param replicaLogs the log of the replica with this address
@@ -170,7 +173,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
-        serve(new AdmittedConnection(this, channel, epochs, handshake));
+        serve(new AdmittedConnection(this, channel, epochs, handshake, progressed));
     }
 
     private void serve(HAConnection connection) {
@@ -252,7 +255,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     public boolean changeToMaster(int masterEpoch) throws RocksDBException {
         DefaultMessageStore store = getDefaultMessageStore();
         epochs.coverFrom(store.getMinPhyOffset(), store.getMaxPhyOffset());
-        return super.changeToMaster(masterEpoch);
+        promoting = Thread.currentThread();
+        try {
+            return super.changeToMaster(masterEpoch);
+        } finally {
+            promoting = null;
+        }
     }
 
     /**
@@ -305,6 +313,16 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
      */
     @Override
     public long truncateInvalidMsg() {
+        long end = truncateHalfMessage();
+        if (Thread.currentThread().equals(promoting)) {
+            // RocketMQ does the same next, but sleeps 100 ms at a time.
+            getDefaultMessageStore().setConfirmOffset(computeConfirmOffset());
+            DispatcherLoop.awaitConfirmed(getDefaultMessageStore());
+        }
+        return end;
+    }
+
+    private long truncateHalfMessage() {
         DefaultMessageStore store = getDefaultMessageStore();
         if (store.dispatchBehindBytes() <= 0 && store.getReputFromOffset() <= store.getMaxPhyOffset()) {
             return -1;

@@ -9,6 +9,8 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
+import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import io.mqcontroller.agent.truncation.TailOrigin;
@@ -35,16 +37,13 @@ import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 
 /**
  * Makes a slave's log agree with its master's, each time before copying begins. RocketMQ's copying thread calls it, and
- * must not wait long: a change of the role waits for that thread. So the master is asked from a thread of its own.
+ * must stop immediately: a change of the role waits for that thread. So the master is asked from a thread of its own.
  */
 public final class SlaveLogPreparation {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    /**
-     * How long to wait for an answer of the master: without this wait copying would begin a fifth of a second later,
-     * even if the master answers at once.
-     */
-    private static final long WAIT_MS = 50;
+    /** Longer than a master parks a request. */
+    private static final long WAIT_MS = 2 * ParkedRequests.DEADLINE_MS;
 
     /** A broker that starts takes less between opening its port for replication and that for clients. */
     private static final long SILENCE_MS = 10_000;
@@ -107,13 +106,30 @@ public final class SlaveLogPreparation {
         return acknowledged;
     }
 
-    /** Whether copying may begin now. If not, call it again soon; what it found out before is used then. */
-    public boolean prepare(String masterAddress) {
+    /** Returns whether the comparison with the master has ended; if not, call it again. Touches no file, so it may be interrupted. */
+    boolean awaitPlan(String masterAddress) {
         if (planning == null || !masterAddress.equals(master)) {
             plan(masterAddress);
         }
         try {
-            Optional<Plan> plan = planning.get(WAIT_MS, TimeUnit.MILLISECONDS);
+            planning.get(WAIT_MS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException reportedByPrepare) {
+            return true;
+        } catch (TimeoutException notYet) {
+            return false;
+        } catch (InterruptedException stopped) {
+            // The plan would be stale when this master is followed again.
+            planning.cancel(false);
+            planning = null;
+            return false;
+        }
+    }
+
+    /** Whether copying may begin now. To be called after {@link #awaitPlan} has returned true. */
+    boolean prepare(String masterAddress) {
+        try {
+            Optional<Plan> plan = planning.get();
             planning = null;
             silentSinceMs = Optional.empty();
             if (plan.isEmpty() || plan.get().logEnd() != log.end()) {
@@ -125,8 +141,6 @@ public final class SlaveLogPreparation {
             problem = "";
             complaint = "";
             return true;
-        } catch (TimeoutException notYet) {
-            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -195,9 +209,7 @@ public final class SlaveLogPreparation {
         master = masterAddress;
         LogAlignment alignment = new LogAlignment(log, starts(epochs.getAllEntries()), masters.apply(masterAddress));
         planning = new FutureTask<>(alignment::plan);
-        Thread thread = new Thread(planning, "mqagent-align-log");
-        thread.setDaemon(true);
-        thread.start();
+        SpareThreads.run("mqagent-align-log", planning);
     }
 
     /**

@@ -43,6 +43,7 @@ public final class StoreRoleSwitch {
         /** Prepares the services that begin to write as soon as the store has the master's role. */
         void prepareMasterServices();
 
+        /** The services may start later, but not after {@link #stopWriting}. */
         void startMasterServices();
 
         /** Publishes the new role to name servers and clients. */
@@ -109,6 +110,7 @@ public final class StoreRoleSwitch {
             broker.startMasterServices();
         }
         leading = role;
+        replication.states().afterLead();
         broker.announce(role.epoch(), Optional.of(role));
     }
 

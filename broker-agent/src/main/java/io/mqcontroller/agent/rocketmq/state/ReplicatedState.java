@@ -8,7 +8,7 @@ import java.util.Optional;
  * Takes one kind of broker state through role changes and truncations. {@link ReplicatedStates} calls all kinds in order.
  *
  * <p>Role changes come from one thread. A change that fails is repeated from its first step, or followed by another one, so each
- * step must be safe to repeat. A new epoch of the same master takes no step.
+ * step must be safe to repeat. A new epoch of the same master takes no other step than {@link #afterLead}.
  */
 public interface ReplicatedState {
 
@@ -26,6 +26,9 @@ public interface ReplicatedState {
 
     /** When the whole commit log is dispatched, and before the first write. */
     default void lead() throws IOException {}
+
+    /** When the broker has the master's role, also under a new epoch. Does not block. */
+    default void afterLead() {}
 
     /** When all writes have ended, and before the commit log follows this master. */
     default void beforeFollow(SlaveRole role) {}

@@ -60,6 +60,13 @@ public final class ReplicatedStates implements ReplicatedState {
     }
 
     @Override
+    public void afterLead() {
+        for (ReplicatedState state : forward) {
+            state.afterLead();
+        }
+    }
+
+    @Override
     public void beforeFollow(SlaveRole role) {
         backward.forEach(state -> state.beforeFollow(role));
     }

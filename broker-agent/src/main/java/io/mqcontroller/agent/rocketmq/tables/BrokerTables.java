@@ -3,6 +3,8 @@ package io.mqcontroller.agent.rocketmq.tables;
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
+import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
@@ -38,6 +40,12 @@ public final class BrokerTables implements ReplicatedState {
     /** Leaves time for the removal of a hung slave, and for a slave on a busy machine. */
     private static final long CHANGE_WITHIN_MS = 10_000;
 
+    /** A follower, its request to the master, and the request that it has left with the previous master. */
+    private static final int THREADS_PER_TABLE = 3;
+
+    /** For the agent's other loops, and those that replace them at a role change. */
+    private static final int OTHER_THREADS = 14;
+
     private static final String BEHIND = "its topic and subscription tables are behind";
 
     private final BrokerController broker;
@@ -45,6 +53,7 @@ public final class BrokerTables implements ReplicatedState {
     private final DurableTopics durableTopics;
     private final ScheduledThreadPoolExecutor answers;
     private final ChangesServer server;
+    private final ParkedRequests parked;
     private final Supplier<BooleanSupplier> compareQueues;
     private final BiConsumer<String, Runnable> whenAccepted;
     private final BooleanSupplier leads;
@@ -74,6 +83,7 @@ public final class BrokerTables implements ReplicatedState {
         answers = new ScheduledThreadPoolExecutor(1, BrokerAgent.daemons("mqagent-tables"));
         offsets = new OffsetTable(broker.getConsumerOffsetManager());
         this.leads = leads;
+        parked = new ParkedRequests(leads, answers, ParkedRequests.DEADLINE_MS);
         slaves = new SlaveRoster(members, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         server = new ChangesServer(broker, offsets, slaves, leads, answers);
         topics = replicate(new TopicTable(broker, files));
@@ -116,10 +126,14 @@ public final class BrokerTables implements ReplicatedState {
 
     /** Serves the tables to slaves at a port; they ask at the broker's ports for clients. */
     public void serveAt(RemotingServer port) {
-        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), server, null);
+        answers.prestartCoreThread();
+        SpareThreads.keep(THREADS_PER_TABLE * tables.size() + OTHER_THREADS);
+        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), parked.around(server, answers), null);
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
         port.registerProcessor(
-                AgentRequest.TABLE_ENTRIES.code(), group.guard(new TableServer(tables, slaves, leads)), null);
+                AgentRequest.TABLE_ENTRIES.code(),
+                group.guard(parked.around(new TableServer(tables, slaves, leads), answers)),
+                null);
         port.registerProcessor(
                 AgentRequest.RESTORE_OFFSETS.code(),
                 group.guard(new OffsetRestore(
@@ -127,6 +141,20 @@ public final class BrokerTables implements ReplicatedState {
                 answers);
         port.registerRPCHook(new ConfirmationHook(
                 tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet(), CHANGE_WITHIN_MS));
+    }
+
+    public boolean leads() {
+        return leads.getAsBoolean();
+    }
+
+    /** Holds the requests of slaves that arrive before this broker's promotion has finished. */
+    public ParkedRequests parkedRequests() {
+        return parked;
+    }
+
+    @Override
+    public void afterLead() {
+        parked.release();
     }
 
     @Override

@@ -154,6 +154,7 @@ final class ChangesServer implements NettyRequestProcessor {
                             text(broker.getSubscriptionGroupManager().getDataVersion()),
                             number)
                     .toBytes());
+            MasterProgress.of(broker).addTo(response);
         } catch (RuntimeException e) {
             LOG.warn(
                     "agent: cannot compare the broker metadata for replica "

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,7 +10,6 @@ import java.util.function.LongSupplier;
 final class LogBarrier {
     private static final long LOOK_MS = 2;
 
-    private final Callable<Long> masterEnd;
     private final LongSupplier copiedEnd;
     private final long waitMs;
 
@@ -21,8 +19,8 @@ final class LogBarrier {
     private long heldUntil;
 
     /** @param waitMs for about so long an offer waits for the log */
-    LogBarrier(Callable<Long> masterEnd, LongSupplier copiedEnd, long waitMs) {
-        this.masterEnd = masterEnd;
+    LogBarrier(LongSupplier copiedEnd, long waitMs) {
+
         this.copiedEnd = copiedEnd;
         this.waitMs = waitMs;
     }
@@ -30,9 +28,10 @@ final class LogBarrier {
     /**
      * Makes a change that has been read from the master, now or in a later call. While an earlier one is held, this one is dropped, and
      * has to be read again: a slave that is always behind gets on that way, too.
+     *
+     * @param end of the master's log, read after the change
      */
-    void offer(Throttle.Task change) throws Exception {
-        long end = masterEnd.call();
+    void offer(long end, Throttle.Task change) throws Exception {
         // A power cut may have taken what is waited for.
         if (held == null || end < heldUntil) {
             held = change;

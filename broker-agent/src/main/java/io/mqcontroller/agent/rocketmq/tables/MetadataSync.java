@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MetadataSync implements OffsetFollower.OtherTables {
     private static final long TIMER_METRICS_PERIOD_MS = 10_000;
+    private static final long TIMER_METRICS_AFTER_MS = 1_000;
 
     private final MasterClient master;
     private final Map<String, TableFollower> tables = new LinkedHashMap<>();
@@ -60,7 +61,7 @@ final class MetadataSync implements OffsetFollower.OtherTables {
         offsets.start();
         if (progress.hasTimers()) {
             // A slave can take over without these statistics.
-            timerMetrics.start(this::copyTimerMetrics, failure -> {});
+            timerMetrics.startAfter(TIMER_METRICS_AFTER_MS, this::copyTimerMetrics, failure -> {});
         }
     }
 

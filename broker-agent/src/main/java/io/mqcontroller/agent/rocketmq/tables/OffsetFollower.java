@@ -102,7 +102,7 @@ final class OffsetFollower {
         this.progress = progress;
         this.others = others;
         failures = new SyncFailures(master.address(), Clock.monotonicMs());
-        barrier = new LogBarrier(master::logEnd, this::copiedEnd, ASK_PERIOD_MS);
+        barrier = new LogBarrier(this::copiedEnd, ASK_PERIOD_MS);
         loop = new FollowerLoop(
                 "mqagent-copy-offsets",
                 "the replication of consumer offsets from " + master.address(),
@@ -183,7 +183,7 @@ final class OffsetFollower {
             takeOffsets(reply.offsets());
             rewindsFetched = rewindsNow;
         };
-        offer(take, caughtUp ? asOf : offsetsAsOf, all);
+        offer(take, caughtUp ? asOf : offsetsAsOf, all, MasterProgress.in(response));
         if (pairs != null && hasAllPairs) {
             settleMissingPairs();
         }
@@ -220,15 +220,23 @@ final class OffsetFollower {
     }
 
     /** Takes these offsets, and the progress with delayed messages, when the log has got as far. */
-    private void offer(Throttle.Task takeOffsets, OptionalLong asOf, boolean freshProgress) throws Exception {
-        delayThrottle.run(freshProgress, () -> takeProgress = progress.readFrom(master.address()));
+    private void offer(
+            Throttle.Task takeOffsets, OptionalLong asOf, boolean freshProgress, Optional<MasterProgress> sent)
+            throws Exception {
+        delayThrottle.run(
+                freshProgress,
+                () -> takeProgress =
+                        sent.isPresent() ? progress.taking(sent.get()) : progress.readFrom(master.address()));
         Throttle.Task takeThisProgress = takeProgress;
-        barrier.offer(() -> change(() -> {
-            takeOffsets.run();
-            takeThisProgress.run();
-            offsetsAsOf = asOf;
-            failures.onSuccess(Clock.monotonicMs() + (hasAgent ? 0 : Math.max(0, fetchThrottle.dueInMs())));
-        }));
+        long logEnd = sent.isPresent() ? sent.get().logEnd() : master.logEnd();
+        barrier.offer(
+                logEnd,
+                () -> change(() -> {
+                    takeOffsets.run();
+                    takeThisProgress.run();
+                    offsetsAsOf = asOf;
+                    failures.onSuccess(Clock.monotonicMs() + (hasAgent ? 0 : Math.max(0, fetchThrottle.dueInMs())));
+                }));
     }
 
     /** Until copying has begun, the log may hold what the master does not have. */
@@ -252,7 +260,7 @@ final class OffsetFollower {
     private void fetch() throws Exception {
         fetchThrottle.run(false, this::fetchOffsets);
         if (takeFetched != null) {
-            offer(takeFetched, OptionalLong.of(handOver), true);
+            offer(takeFetched, OptionalLong.of(handOver), true, Optional.empty());
             takeFetched = null;
         }
         // The master may have been upgraded.

@@ -22,6 +22,15 @@ final class ProgressTables {
     Throttle.Task readFrom(String master) throws Exception {
         String delays = delayOffsetsOf(master);
         Optional<TimerCheckpoint> timers = hasTimers() ? timerCheckpointOf(master) : Optional.empty();
+        return taking(delays, timers);
+    }
+
+    /** The task makes this the broker's progress. */
+    Throttle.Task taking(MasterProgress theirs) {
+        return taking(theirs.delayOffsets(), hasTimers() ? theirs.timer() : Optional.empty());
+    }
+
+    private Throttle.Task taking(String delays, Optional<TimerCheckpoint> timers) {
         return () -> {
             takeDelayOffsets(delays);
             timers.ifPresent(this::takeTimerCheckpoint);

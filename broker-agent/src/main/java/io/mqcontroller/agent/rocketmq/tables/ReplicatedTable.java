@@ -34,6 +34,8 @@ public final class ReplicatedTable {
         thread = new ScheduledThreadPoolExecutor(
                 1, BrokerAgent.daemons("mqagent-serve-" + name()), new ThreadPoolExecutor.DiscardPolicy());
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        // Otherwise the first promotion would wait for it.
+        thread.prestartCoreThread();
     }
 
     /** Completes when the in-sync slaves have the table as it is now, with or without all-ack. Does not block. */

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Updates the synced copies of the store's small files each second, and after each role switch. */
 public final class SmallFileSync {
+    /** The join and the first writes get the disk first. */
+    private static final long AFTER_SWITCH_MS = 300;
+
     private final SyncedCopies copies;
     private final ScheduledExecutorService thread;
     /** Belongs to {@link #thread}. */
@@ -24,7 +27,7 @@ public final class SmallFileSync {
     }
 
     public void syncSoon() {
-        thread.execute(this::sync);
+        thread.schedule(this::sync, AFTER_SWITCH_MS, TimeUnit.MILLISECONDS);
     }
 
     private void sync() {

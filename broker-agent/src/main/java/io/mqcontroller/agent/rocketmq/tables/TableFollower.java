@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
+import io.mqcontroller.agent.rocketmq.peers.FirstRetries;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
-import io.mqcontroller.agent.rocketmq.peers.JoinPace;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.tables.EntryProtocol;
 import io.mqcontroller.agent.tables.RoleTerm;
@@ -19,8 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
@@ -30,9 +28,6 @@ import org.jspecify.annotations.NullMarked;
 final class TableFollower {
     private static final long RETRY_MS = 200;
     private static final long WHOLE_TABLE_PERIOD_MS = 10_000;
-    /** Runs the requests that wait at the master, so that a follower can abandon one. */
-    private static final ExecutorService POLLS =
-            Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-poll-table"));
 
     private final TableReplica replica;
     private final MasterClient master;
@@ -41,7 +36,7 @@ final class TableFollower {
     private final TableCursor cursor;
     private final FollowerLoop loop;
     private final SyncFailures failures;
-    private final JoinPace pace = new JoinPace();
+    private final FirstRetries logChecks = new FirstRetries();
     private final Throttle reverts = new Throttle(WHOLE_TABLE_PERIOD_MS);
     private final Throttle copies = new Throttle(1_000);
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
@@ -127,7 +122,7 @@ final class TableFollower {
     private long round() throws Exception {
         if (cursor.hasNewer() && !master.isReplicating()) {
             // A store with another history must not give its entries to the group.
-            return pace.retryMs(RETRY_MS);
+            return logChecks.nextPauseMs(RETRY_MS);
         }
         poll = new CompletableFuture<>();
         waiting.removeIf(CompletableFuture::isDone);
@@ -172,7 +167,8 @@ final class TableFollower {
             return master.call(AgentRequest.TABLE_ENTRIES, request.toBytes());
         }
         CompletableFuture<RemotingCommand> response = poll;
-        POLLS.execute(() -> {
+        // On another thread, so that this one can abandon the request.
+        SpareThreads.run("mqagent-poll-table", () -> {
             try {
                 response.complete(master.call(AgentRequest.TABLE_ENTRIES, request.toBytes()));
             } catch (IOException | InterruptedException | RuntimeException e) {

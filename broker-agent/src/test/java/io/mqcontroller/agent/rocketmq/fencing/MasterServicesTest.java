@@ -93,6 +93,24 @@ class MasterServicesTest extends StoreScenario {
         assertFalse(broker.getScheduleMessageService().isStarted());
     }
 
+    @Test
+    void servicesStartOnAMasterThatNeverBecomesWritable() {
+        permit.pause();
+        services.start();
+        StoreReplica.within("the services run").until(broker::isSpecialServiceRunning);
+        services.stop();
+        assertFalse(broker.isSpecialServiceRunning());
+    }
+
+    @Test
+    void aDemotionCancelsTheStartOfServices() throws Exception {
+        services.start();
+        services.stopAndAwaitWrites();
+        StoreReplica.within("no start is pending").until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("mqagent-start-services")));
+        assertFalse(broker.isSpecialServiceRunning());
+    }
+
     private void endTransaction(long queueOffset) {
         MessageExt half = new MessageExt();
         half.setQueueOffset(queueOffset);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.log.NumberLog.Aligned;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,17 @@ class LogAlignmentTest {
     void aLastCommonMessageThatHasExpiredOnTheMasterIsNoMismatch() {
         NumberLog master = new NumberLog(3, List.of(0L, 0L, 0L, 4L), EPOCHS, true);
         assertEquals(Optional.of(new Aligned(3, EPOCHS, true)), SLAVE.alignedWith(master));
+    }
+
+    @Test
+    void cutsNothingForABrokerThatLosesTheRoleDuringTheComparison() throws Exception {
+        NumberLog before = new NumberLog(0, List.of(1L), EPOCHS, true);
+        MasterLog demoted = (MasterLog) Proxy.newProxyInstance(
+                MasterLog.class.getClassLoader(),
+                new Class<?>[] {MasterLog.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("leads") ? false : method.invoke(before, arguments));
+        assertEquals(Optional.empty(), new LogAlignment(SLAVE, EPOCHS, demoted).plan());
     }
 
     @Test

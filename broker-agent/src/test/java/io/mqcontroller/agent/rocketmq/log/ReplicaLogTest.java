@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import java.lang.reflect.Proxy;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Test;
 @Tag("stores")
 class ReplicaLogTest {
     private final List<Integer> asked = new ArrayList<>();
+    private final Map<String, String> reported =
+            new HashMap<>(Map.of("brokerActive", "true", "commitLogMinOffset", "4096"));
     private int rejection = ResponseCode.REQUEST_CODE_NOT_SUPPORTED;
 
     /** RocketMQ counts all delayed messages for its own answer, while the slave waits. */
@@ -71,6 +74,32 @@ class ReplicaLogTest {
                 assertThrows(ReplicaLog.RefusedException.class, log::epochs).getMessage());
     }
 
+    @Test
+    void oneResponseOutlinesTheLogOfAMaster() throws Exception {
+        reported.putAll(
+                Map.of("mappedFileSizeCommitLog", "1024", "epochs", "1 0 3 5000", "commitLogMaxOffset", "6000"));
+        MasterLog.Epochs epochs = new MasterLog.Epochs(List.of(new Start(1, 0), new Start(3, 5_000)), 6_000);
+        assertEquals(
+                new MasterLog.Outline(1_024, epochs, 4_096),
+                logOfBrokerThatKnows(AgentRequest.LOG_STATE.code()).outline().orElseThrow());
+        assertEquals(1, asked.size());
+    }
+
+    @Test
+    void anOlderAgentIsAskedForItsEpochsOnlyWhenItIsMaster() throws Exception {
+        ReplicaLog log = logOfBrokerThatKnows(AgentRequest.LOG_STATE.code());
+        reported.putAll(Map.of("mappedFileSizeCommitLog", "1024", "brokerActive", "false"));
+        assertTrue(log.outline().isEmpty());
+        reported.put("brokerActive", "true");
+        assertThrows(ReplicaLog.RefusedException.class, log::outline);
+        assertEquals(
+                List.of(
+                        AgentRequest.LOG_STATE.code(),
+                        AgentRequest.LOG_STATE.code(),
+                        RequestCode.GET_BROKER_EPOCH_CACHE),
+                asked);
+    }
+
     private ReplicaLog logOfBrokerThatKnows(int code) {
         RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
                 ReplicaLogTest.class.getClassLoader(),
@@ -85,7 +114,7 @@ class ReplicaLogTest {
             return RemotingCommand.createResponseCommand(rejection, "rejected");
         }
         KVTable state = new KVTable();
-        state.setTable(new HashMap<>(Map.of("brokerActive", "true", "commitLogMinOffset", "4096")));
+        state.setTable(new HashMap<>(reported));
         RemotingCommand answer = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
         answer.setBody(
                 switch (known) {

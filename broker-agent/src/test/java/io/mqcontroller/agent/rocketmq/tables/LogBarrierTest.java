@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 
 class LogBarrierTest {
     private final List<Long> made = new ArrayList<>();
-    private long masterEnd;
+
     private long copiedEnd;
-    private final LogBarrier barrier = new LogBarrier(() -> masterEnd, () -> copiedEnd, 0);
+    private final LogBarrier barrier = new LogBarrier(() -> copiedEnd, 0);
 
     @Test
     void aChangeWaitsForWhatWasWrittenBeforeIt() throws Exception {
@@ -40,8 +40,8 @@ class LogBarrierTest {
 
     /** A change is known by where the master's log ended when it was read. */
     private void offer(long ofMaster, long copied) throws Exception {
-        masterEnd = ofMaster;
+
         copiedEnd = copied;
-        barrier.offer(() -> made.add(ofMaster));
+        barrier.offer(ofMaster, () -> made.add(ofMaster));
     }
 }

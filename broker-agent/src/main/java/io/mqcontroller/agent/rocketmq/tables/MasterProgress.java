@@ -1,0 +1,60 @@
+package io.mqcontroller.agent.rocketmq.tables;
+
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Carries a master's progress with delayed and timed messages in the fields of its response with consumer offsets. That saves three round
+ * trips while a switchover pauses writes.
+ *
+ * @param logEnd covers all messages that the offsets and the progress count as written
+ */
+@NullMarked
+record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long logEnd) {
+    private static final String DELAY_OFFSETS = "delayOffsets";
+    private static final String TIMER = "timerCheckpoint";
+    private static final String LOG_END = "logEnd";
+
+    /** To be called after the offsets were read. The end of the log is read last. */
+    static MasterProgress of(BrokerController master) {
+        return new MasterProgress(
+                master.getScheduleMessageService().encode(),
+                Optional.ofNullable(master.getTimerCheckpoint())
+                        .map(live -> TimerCheckpoint.decode(
+                                ByteBuffer.wrap(TimerCheckpoint.encode(live).array()))),
+                master.getMessageStore().getMaxPhyOffset());
+    }
+
+    void addTo(RemotingCommand response) {
+        response.addExtField(DELAY_OFFSETS, delayOffsets);
+        if (timer.isPresent()) {
+            response.addExtField(
+                    TIMER,
+                    Base64.getEncoder()
+                            .encodeToString(TimerCheckpoint.encode(timer.get()).array()));
+        }
+        response.addExtField(LOG_END, Long.toString(logEnd));
+    }
+
+    /** Empty for the response of an older agent. */
+    static Optional<MasterProgress> in(RemotingCommand response) {
+        Map<String, String> fields = response.getExtFields() == null ? Map.of() : response.getExtFields();
+        String delays = fields.getOrDefault(DELAY_OFFSETS, "");
+        String end = fields.get(LOG_END);
+        if (delays.isBlank() || end == null) {
+            return Optional.empty();
+        }
+        return Optional.of(new MasterProgress(
+                delays,
+                Optional.ofNullable(fields.get(TIMER))
+                        .map(text -> TimerCheckpoint.decode(
+                                ByteBuffer.wrap(Base64.getDecoder().decode(text)))),
+                Long.parseLong(end)));
+    }
+}

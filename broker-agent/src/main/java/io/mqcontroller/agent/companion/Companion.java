@@ -186,21 +186,26 @@ public final class Companion implements AutoCloseable {
                 : Optional.empty();
         // Only after the lookup, because the companion may exit as soon as this file is gone.
         Files.delete(processFile);
-        if (previous.isPresent() && !ClientPorts.addressesOf(port).stream().allMatch(Companion::awaitFree)) {
+        if (previous.isPresent() && !awaitFreePorts(port, END_WITHIN_MS)) {
             previous.get().destroyForcibly();
         }
         return previous.isPresent();
     }
 
-    private static boolean awaitFree(InetSocketAddress port) {
+    /** Returns whether this port and its VIP port have each become free within the timeout. */
+    public static boolean awaitFreePorts(InetSocketAddress port, long timeoutMs) {
+        return ClientPorts.addressesOf(port).stream().allMatch(each -> awaitFree(each, timeoutMs));
+    }
+
+    private static boolean awaitFree(InetSocketAddress port, long timeoutMs) {
         long beganNanos = System.nanoTime();
-        while (Clock.msSince(beganNanos) < END_WITHIN_MS) {
+        while (Clock.msSince(beganNanos) < timeoutMs) {
             try (ServerSocket probe = new ServerSocket()) {
                 probe.setReuseAddress(true);
                 probe.bind(port);
                 return true;
             } catch (IOException notYet) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }
         }
         return false;

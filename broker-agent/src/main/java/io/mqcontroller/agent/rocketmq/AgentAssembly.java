@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq;
 
-import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
@@ -130,6 +129,9 @@ final class AgentAssembly {
     private final CertificateRenewal certificates = new CertificateRenewal();
     private final RocketMqBrokerReplica replica;
     private final BrokerAgent agent;
+    private final PortHandover ports;
+    private final Runnable closeProbes;
+    private boolean addressesReleased;
     /** Empty until the broker runs, and if none is wanted. */
     private volatile Optional<BrokerCompanion> companion = Optional.empty();
 
@@ -141,7 +143,9 @@ final class AgentAssembly {
             ControllerAccess login,
             BrokerAdmission admission,
             BrokerSettings settings,
-            Optional<Path> setAsideAtStart) {
+            Optional<Path> setAsideAtStart,
+            Runnable closeProbes) {
+        this.closeProbes = closeProbes;
         this.broker = broker;
         this.ownAddress = ownAddress;
         this.login = login;
@@ -149,6 +153,7 @@ final class AgentAssembly {
         BrokerConfig names = broker.getBrokerConfig();
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         config = AgentConfig.of(host(), settings.properties());
+        ports = new PortHandover(broker, this::releaseAddresses);
         positions = new ServicePositions(broker, store);
         services = new MasterServices(broker, toggleServices, writes, positions);
         virtualIp = new VirtualIp(broker, ownAddress, config, permit);
@@ -181,7 +186,7 @@ final class AgentAssembly {
         forwarding = new ClientForwarding(
                 new RoutedRocketMq(
                         broker,
-                        ownAddress,
+                        () -> ports.isHandedOver() ? "" : ownAddress.get(),
                         replication::commitRule,
                         new Staleness(this::status, roles, tables),
                         this::otherMaster),
@@ -299,10 +304,11 @@ final class AgentAssembly {
         return running.isPresent() ? running.get().revokedEpoch() : 0;
     }
 
-    /** The master of this group, if it is another broker. */
+    /** The master of this group, if it is another broker, or the next process at this address. */
     private Optional<String> otherMaster() {
         if (!virtualIp.isUsed()) {
-            return members.otherMaster();
+            return members.otherMaster().or(() -> Optional.of(ownAddress.get())
+                    .filter(own -> ports.isHandedOver() && members.listThisBrokerAsMaster()));
         }
         // Name servers know the master by the virtual IP, which may still be on this machine.
         return Optional.ofNullable(roles.following())
@@ -334,7 +340,7 @@ final class AgentAssembly {
     }
 
     RequestPipeline requestPipeline(RequestPipeline stock) {
-        RequestPipeline guarded = admission.pipeline(stock);
+        RequestPipeline guarded = admission.pipeline(stock).pipe(ports.connections());
         return config.masterService().isPresent()
                 ? guarded.pipe(new PinnedConnections(permit::mayAppend, forwarding::remainingMs))
                 : guarded;
@@ -407,14 +413,14 @@ final class AgentAssembly {
         }
     }
 
-    /** The companion of a killed predecessor may hold the port, for clients that have not found the new master yet. */
+    /** The previous process or its companion may hold the port, for clients that have not found the new master yet. */
     private void takePortBack() {
         try {
-            if (Companion.takePortBack(BrokerCompanion.processFile(broker), BrokerCompanion.port(broker))) {
+            if (ports.takeOver()) {
                 forwarding.beginSwitchover();
             }
         } catch (IOException e) {
-            new BrokerLog().warn("the companion of the previous broker on this store still holds its port", e);
+            new BrokerLog().warn("cannot take the ports over from the previous process on this store", e);
         }
     }
 
@@ -450,6 +456,7 @@ final class AgentAssembly {
 
     /** Gives the role back first. The broker is then stopped, whether or not that succeeded. */
     void stop(Runnable stopBroker) {
+        ports.beginStop();
         keepAlive.end();
         fileTimes.end();
         companion.ifPresent(BrokerCompanion::brokerStops);
@@ -469,7 +476,20 @@ final class AgentAssembly {
     }
 
     void closeStore(Runnable closeStore) {
-        OrderlyStop.closeStore(new RequestRouting(broker, tables), forwarding, closeStore);
+        ports.closeStore(new RequestRouting(broker, tables), forwarding, virtualIp.isUsed(), () -> {
+            closeStore.run();
+            endHousekeeping();
+        });
+    }
+
+    /** It writes to the store, which the next process may open while this one still forwards. */
+    private void endHousekeeping() {
+        housekeeping.shutdown();
+        try {
+            housekeeping.awaitTermination(1, TimeUnit.MINUTES);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void stopAgent() {
@@ -478,8 +498,13 @@ final class AgentAssembly {
         peers.close();
     }
 
-    /** Releases what clients depend on until the store is closed and nothing is forwarded any more. */
-    void releaseAddresses() {
+    /** Releases what only one process can have. Acts once, because the next process may have the virtual IP later. */
+    synchronized void releaseAddresses() {
+        if (addressesReleased) {
+            return;
+        }
+        addressesReleased = true;
+        closeProbes.run();
         virtualIp.close();
         companion.ifPresent(BrokerCompanion::close);
     }

@@ -34,6 +34,7 @@ final class AgentBrokerController extends BrokerController {
     private final ControllerAccess login;
     private final BrokerAdmission admission;
     private final Optional<Path> setAsideAtStart;
+    private final Runnable closeProbes;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final RouteRegistration registration = new RouteRegistration(
             this,
@@ -49,8 +50,10 @@ final class AgentBrokerController extends BrokerController {
             BrokerSettings settings,
             ControllerAccess login,
             BrokerAdmission admission,
-            Optional<Path> setAsideAtStart) {
+            Optional<Path> setAsideAtStart,
+            Runnable closeProbes) {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
+        this.closeProbes = closeProbes;
         this.login = login;
         this.admission = admission;
         this.settings = settings;
@@ -76,7 +79,8 @@ final class AgentBrokerController extends BrokerController {
                 login,
                 admission,
                 settings,
-                setAsideAtStart);
+                setAsideAtStart,
+                closeProbes);
         return true;
     }
 

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.rocketmq.process.ProxyInProcess;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
@@ -34,6 +35,9 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 final class BrokerLauncher {
     private static final int START_CHECKS = 60;
     private static final long START_CHECK_MS = 250;
+
+    /** As long as the shipped systemd unit lets a stop take. */
+    private static final long STORE_WITHIN_MS = 120_000;
 
     /** Not 0, so that a supervisor restarts the broker. */
     private static final int EXIT_RESTART = 75;
@@ -64,13 +68,14 @@ final class BrokerLauncher {
         AgentConfig agent = AgentConfig.withoutHost(settings.properties());
         agent.masterService().ifPresent(service -> requirePod());
         AtomicReference<AgentBrokerController> broker = new AtomicReference<>();
-        if (agent.get(AgentKeys.PROBE_PORT) > 0 && !arguments.check()) {
-            // Before the store is touched, which can take longer than a liveness probe waits.
-            serveProbes(
-                    new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
-                    broker::get);
-        }
         StoreFiles store = StoreFiles.of(settings.properties());
+        ProbePort probes = new ProbePort(
+                new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
+                broker::get);
+        if (!arguments.check()) {
+            // Before the store is touched, which can take longer than a liveness probe waits.
+            probes.open(HandoverFile.existsIn(store.root()));
+        }
         Optional<Path> setAside;
         try {
             if (arguments.check()) {
@@ -78,6 +83,8 @@ final class BrokerLauncher {
                 say("found nothing in " + arguments.file().get() + " or " + store.root() + " that prevents a start");
                 return;
             }
+            HandoverFile.awaitStore(
+                    store.root(), STORE_WITHIN_MS, () -> say("waiting for the stopping broker to close the store"));
             if (store.isInUse()) {
                 throw new StartFailure("another process has the store " + store.root() + " open");
             }
@@ -87,8 +94,8 @@ final class BrokerLauncher {
         } catch (IOException | UncheckedIOException e) {
             throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
         }
-        broker.set(new AgentBrokerController(settings, login, admission, setAside));
-        start(broker.get(), proxy, arguments.proxyFile());
+        broker.set(new AgentBrokerController(settings, login, admission, setAside, probes::close));
+        start(broker.get(), probes, proxy, arguments.proxyFile());
     }
 
     private static void requirePod() {
@@ -99,16 +106,37 @@ final class BrokerLauncher {
         }
     }
 
-    /** @param broker null until it exists */
-    private static void serveProbes(InetSocketAddress address, Supplier<AgentBrokerController> broker)
-            throws StartFailure {
-        try {
-            ProbeServer server = new ProbeServer(
-                    address, () -> Optional.ofNullable(broker.get()).flatMap(AgentBrokerController::condition));
-            say("serving probes on port " + server.port());
-        } catch (IOException e) {
-            throw new StartFailure("probeListenPort " + address.getPort() + " cannot be opened: " + e.getMessage()
-                    + "; choose another port");
+    /** Serves the probes, unless the port is 0. */
+    private static final class ProbePort {
+        private final InetSocketAddress address;
+        private final Supplier<AgentBrokerController> broker;
+        private volatile Optional<ProbeServer> server = Optional.empty();
+
+        /** @param broker null until it exists */
+        ProbePort(InetSocketAddress address, Supplier<AgentBrokerController> broker) {
+            this.address = address;
+            this.broker = broker;
+        }
+
+        /** @param mayBeHeld whether a stopping broker may still serve the probes, which it does until it hands its ports over */
+        void open(boolean mayBeHeld) throws StartFailure {
+            if (address.getPort() == 0 || server.isPresent()) {
+                return;
+            }
+            try {
+                server = Optional.of(new ProbeServer(
+                        address, () -> Optional.ofNullable(broker.get()).flatMap(AgentBrokerController::condition)));
+                say("serving probes on port " + address.getPort());
+            } catch (IOException e) {
+                if (!mayBeHeld) {
+                    throw new StartFailure("probeListenPort " + address.getPort() + " cannot be opened: "
+                            + e.getMessage() + "; choose another port");
+                }
+            }
+        }
+
+        void close() {
+            server.ifPresent(ProbeServer::close);
         }
     }
 
@@ -132,7 +160,8 @@ final class BrokerLauncher {
         return faults;
     }
 
-    private static void start(AgentBrokerController broker, Optional<ProxyInProcess> proxy, Optional<Path> proxyFile)
+    private static void start(
+            AgentBrokerController broker, ProbePort probes, Optional<ProxyInProcess> proxy, Optional<Path> proxyFile)
             throws Exception {
         if (!broker.initialize()) {
             throw new StartFailure("the broker could not be initialized; see store.log and broker.log in "
@@ -140,6 +169,7 @@ final class BrokerLauncher {
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "mqbroker-shutdown"));
         broker.start();
+        probes.open(false);
         BrokerConfig config = broker.getBrokerConfig();
         System.out.printf(
                 "The broker[%s, %s] with agent boot success. serializeType=%s%n",

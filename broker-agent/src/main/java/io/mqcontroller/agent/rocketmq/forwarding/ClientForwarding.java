@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 /** Follows the role changes and the stop of a broker: derives its {@link RoutingState}, and moves its clients to the next master. */
 @NullMarked
 public final class ClientForwarding {
-    /** A stopping broker does not wait for a client that calls less often. */
+    /** A stopping broker stays for this long after the last sign of a client. */
     static final long QUIET_MS = 3_000;
 
     /** A poll that RocketMQ is just processing escapes one sweep. */
@@ -216,11 +217,28 @@ public final class ClientForwarding {
         return stopping;
     }
 
-    /** Waits until the clients have found the next master, or have had the time for it, and responds to their last requests. */
-    public void awaitClientsGone() throws InterruptedException {
-        while (isFormerMaster() && (nowMs.getAsLong() < quietFromMs || relay.hasPollsAtMaster())) {
-            Thread.sleep(CHECK_MS);
+    /**
+     * Waits until the clients have found the next master, or have had the time for it. Forwarding continues.
+     *
+     * @param expectsSends whether a silent producer may not know of the role change at the given time
+     */
+    public void awaitQuiet(LongPredicate expectsSends) throws InterruptedException {
+        while (isFormerMaster()) {
+            if (nowMs.getAsLong() < quietFromMs || relay.hasPollsAtMaster()) {
+                Thread.sleep(CHECK_MS);
+            } else if (expectsSends.test(formerMasterUntilMs - relayMs)
+                    && broker.lookUpMaster().isPresent()) {
+                // Without a master, as when the whole group stops, waiting would help no producer.
+                quietFromMs = nowMs.getAsLong() + QUIET_MS;
+            } else {
+                return;
+            }
         }
+    }
+
+    /** Waits until nothing is forwarded any more, ends the forwarding, and responds to the last requests. */
+    public void awaitClientsGone() throws InterruptedException {
+        awaitQuiet(roleChangeMs -> false);
         relay.close();
         for (long waitedMs = 0;
                 waitedMs < Relay.HOLD_MS && !(relay.isIdle() && admission.isIdle());

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
@@ -21,9 +22,6 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 public final class PinnedConnections implements RequestPipeline {
     /** The nodes need about this long to route to a new master. Requests are forwarded meanwhile. */
     static final long CHECK_PERIOD_MS = 1_500;
-
-    /** Time for the responses to requests that have been read. A client retries the others, which were not stored. */
-    private static final long DRAIN_MS = 100;
 
     private static final AttributeKey<Boolean> WATCHED = AttributeKey.valueOf("mqagent-pinned");
     private static final Set<Integer> FOR_THE_MASTER = Set.of(
@@ -62,15 +60,8 @@ public final class PinnedConnections implements RequestPipeline {
         if (master || wasMaster || forwardsForMs.getAsLong() > 2 * CHECK_PERIOD_MS) {
             later(channel, CHECK_PERIOD_MS, () -> check(channel, master));
         } else {
-            channel.config().setAutoRead(false);
-            later(channel, DRAIN_MS, () -> closeSocket(channel));
-        }
-    }
-
-    /** Skips the handlers: RocketMQ's TLS can wait 3 s for its last write, by when the client's send has timed out. */
-    private static void closeSocket(Channel channel) {
-        if (channel.isActive()) {
-            channel.pipeline().firstContext().close();
+            // Reading continues: a request that is left in the socket would fail with the close.
+            CallsInFlight.closeWhenIdle(channel);
         }
     }
 

@@ -144,12 +144,9 @@ public final class BrokerCompanion implements AutoCloseable {
                 virtualIp.letGoCommand());
     }
 
-    /** Ends the process: the broker has put everything in order itself. */
+    /** Ends the companion. {@link #successor} keeps working, for the clients that are still connected. */
     @Override
     public void close() {
-        if (successor != null) {
-            successor.close();
-        }
         companion.close();
     }
 }

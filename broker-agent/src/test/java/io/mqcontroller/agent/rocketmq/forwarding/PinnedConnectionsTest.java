@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -20,16 +21,19 @@ class PinnedConnectionsTest {
     private final PinnedConnections connections = new PinnedConnections(() -> master, () -> forwardsForMs);
 
     @Test
-    void aFormerMasterStopsReadingAndThenClosesEveryConnection() {
+    void aFormerMasterClosesAConnectionWhenItsCallsAreAnswered() {
         master = true;
         receive(RequestCode.HEART_BEAT);
         passChecks(3);
+        RemotingCommand send = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null);
+        CallsInFlight.of(channel).add(send, response -> {});
         master = false;
-        passChecks(1);
-        assertTrue(channel.config().isAutoRead());
-        passChecks(1);
-        assertFalse(channel.config().isAutoRead());
+        passChecks(5);
         assertTrue(channel.isOpen());
+
+        RemotingCommand response = RemotingCommand.createResponseCommand(0, "");
+        response.setOpaque(send.getOpaque());
+        channel.writeOutbound(response);
         passChecks(1);
         assertFalse(channel.isOpen());
     }

@@ -1,0 +1,141 @@
+package io.mqcontroller.agent.rocketmq.process;
+
+import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
+
+/** Tracks a broker's listening sockets and the use of its connections, so that a stop knows which clients to wait for. Any thread. */
+@NullMarked
+public final class ClientConnections implements RequestPipeline {
+    /** Clients refresh their routes every 30 s. */
+    private static final long ROUTE_REFRESH_MS = 32_000;
+
+    /** A producer has left when it is silent for this many times its longest pause. */
+    private static final int SILENT_PAUSES = 3;
+
+    private static final Set<Integer> SENDS = Set.copyOf(RequestKind.SEND.codes());
+    private static final Set<Integer> OF_APPLICATIONS = Set.copyOf(RequestKind.codesOf(EnumSet.of(
+            RequestKind.SEND,
+            RequestKind.OTHER_WRITE,
+            RequestKind.PULL,
+            RequestKind.POP,
+            RequestKind.ORDERED_POP,
+            RequestKind.POP_NOTICE,
+            RequestKind.ACK,
+            RequestKind.CLAIM,
+            RequestKind.OFFSET_COMMIT,
+            RequestKind.SESSION)::contains));
+
+    private final LongSupplier nowMs;
+    private final Map<Channel, Usage> connections = new ConcurrentHashMap<>();
+    private final Set<Channel> listeners = ConcurrentHashMap.newKeySet();
+
+    /** @param nowMs a monotonic clock */
+    public ClientConnections(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    @Override
+    public void execute(ChannelHandlerContext ctx, RemotingCommand request) {
+        usageOf(ctx.channel()).onRequest(request.getCode(), nowMs.getAsLong());
+    }
+
+    private Usage usageOf(Channel channel) {
+        Usage usage = connections.get(channel);
+        if (usage == null) {
+            usage = connections.computeIfAbsent(channel, first -> new Usage());
+            channel.closeFuture().addListener(closed -> connections.remove(channel));
+            Channel listener = channel.parent();
+            if (listener != null && listeners.add(listener)) {
+                listener.pipeline().addFirst(new Acceptor());
+            }
+        }
+        return usage;
+    }
+
+    /** Empty if no request has arrived at this port. RocketMQ keeps no reference to the socket. */
+    public Optional<Channel> listenerAt(int port) {
+        return listeners.stream()
+                .filter(each -> each.localAddress() instanceof InetSocketAddress local && local.getPort() == port)
+                .findAny();
+    }
+
+    /** Whether a connected producer may still have the route from before a change of master at this time. */
+    public boolean expectsSends(long roleChangeMs) {
+        long now = nowMs.getAsLong();
+        return now - roleChangeMs < ROUTE_REFRESH_MS
+                && connections.values().stream().anyMatch(usage -> usage.maySendAgain(roleChangeMs, now));
+    }
+
+    public List<Channel> ofProducers() {
+        return select(Usage::isProducer);
+    }
+
+    /** Their requests concern this very replica, so they cannot be forwarded. */
+    public List<Channel> ofBrokersAndTools() {
+        return select(usage -> !usage.isApplication());
+    }
+
+    private List<Channel> select(Predicate<Usage> wanted) {
+        return connections.entrySet().stream()
+                .filter(entry -> wanted.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Notes new connections, because a stopping broker rejects some requests before its request pipeline. */
+    private final class Acceptor extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object accepted) {
+            // First, so that the connection has an event loop.
+            ctx.fireChannelRead(accepted);
+            usageOf((Channel) accepted);
+        }
+    }
+
+    private static final class Usage {
+        private boolean agent;
+        private boolean application;
+        private long sends;
+        private long sentMs;
+        private long longestPauseMs;
+
+        synchronized void onRequest(int code, long nowMs) {
+            agent = agent || AgentRequest.isReserved(code);
+            application = application || OF_APPLICATIONS.contains(code);
+            if (SENDS.contains(code)) {
+                longestPauseMs = sends == 0 ? 0 : Math.max(longestPauseMs, nowMs - sentMs);
+                sends++;
+                sentMs = nowMs;
+            }
+        }
+
+        synchronized boolean isApplication() {
+            return application && !agent;
+        }
+
+        synchronized boolean isProducer() {
+            return isApplication() && sends > 0;
+        }
+
+        /** Silence shows a new route only if the producer has a known pace, and kept it beyond the role change. */
+        synchronized boolean maySendAgain(long roleChangeMs, long nowMs) {
+            return isProducer()
+                    && (sends == 1 || sentMs < roleChangeMs || nowMs - sentMs <= SILENT_PAUSES * longestPauseMs);
+        }
+    }
+}

@@ -1,14 +1,15 @@
 package io.mqcontroller.benchmark.compare;
 
-/** Names one cluster of a comparison, and the sends a second of its default producer. */
-record Column(ComparedSystem system, ComparedSize size, int rate) {
+/** Names one cluster of a comparison, and its load: the sends a second, and the release of the client. */
+record Column(ComparedSystem system, ComparedSize size, int rate, String client) {
 
     String title() {
-        return system.title + (size == ComparedSize.NEW ? "" : ", " + size) + ", " + rate + " sends/s";
+        return system.title + (size == ComparedSize.NEW ? "" : ", " + size) + ", " + rate + " sends/s, client "
+                + client;
     }
 
     @Override
     public String toString() {
-        return system + (size == ComparedSize.NEW ? "" : "-" + size) + "-" + rate;
+        return system + (size == ComparedSize.NEW ? "" : "-" + size) + "-" + rate + "-" + client.replace('.', '_');
     }
 }

@@ -94,18 +94,18 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     }
 
     @Override
-    public void switchOver(Broker master) throws IOException {
+    public void switchOver(Broker master, Broker successor) throws IOException {
+        long id = successor.id().orElseThrow();
         TestCluster servers = cluster.servers();
         if (isOurs()) {
-            cluster.mqctl("group", "switchover", servers.groupName());
+            cluster.mqctl("group", "switchover", servers.groupName(), "--to", Long.toString(id));
             return;
         }
         // The request of mqadmin electMaster.
         try (ControllerClient leader = servers.controllers().connectToLeader()) {
-            long successor = allBut(master).get(0).id().orElseThrow();
-            Answer response = leader.elect(Broker.CLUSTER, servers.groupName(), successor, true);
+            Answer response = leader.elect(Broker.CLUSTER, servers.groupName(), id, true);
             if (response.code() != 0) {
-                throw new IOException("the controller did not elect replica " + successor + ": " + response);
+                throw new IOException("the controller did not elect replica " + id + ": " + response);
             }
         }
     }

@@ -34,10 +34,12 @@ final class DledgerGroup implements ReplicaGroup {
     private final NameServer nameServer;
     private final List<Broker> brokers = new ArrayList<>();
     private final Map<Broker, String> raftAddresses = new HashMap<>();
+    private String topic = "before-any-load";
 
     /** The brokers start in {@link #prepare}. */
     DledgerGroup(Placement placement, Map<String, String> configuration) {
-        nameServer = new NameServer(Checkout.NEWEST_RELEASE, placement.hostOf("namesrv"), folder);
+        nameServer =
+                new NameServer(Checkout.NEWEST_RELEASE, placement.hostOf("namesrv"), folder, NameServer.LAUNCHER_JVM);
         Map<String, String> keys = new HashMap<>(Map.of(
                 "namesrvAddr", nameServer.address(),
                 "enableControllerMode", "false",
@@ -50,6 +52,7 @@ final class DledgerGroup implements ReplicaGroup {
         for (int i = 1; i <= 3; i++) {
             String name = "broker-" + i;
             Broker broker = Broker.recommended(Checkout.NEWEST_RELEASE, placement.hostOf(name), name, folder, keys);
+            broker.useJvmOptions(Broker.LAUNCHER_JVM);
             brokers.add(broker);
             raftAddresses.put(broker, broker.host().at(Ports.free()));
         }
@@ -60,6 +63,11 @@ final class DledgerGroup implements ReplicaGroup {
             broker.configure("dLegerPeers", peers);
             broker.configure("dLegerSelfId", id(broker));
         }
+    }
+
+    @Override
+    public void onLoad(String topicOfLoad) {
+        topic = topicOfLoad;
     }
 
     @Override
@@ -110,7 +118,7 @@ final class DledgerGroup implements ReplicaGroup {
     }
 
     @Override
-    public void switchOver(Broker master) throws IOException {
+    public void switchOver(Broker master, Broker successor) throws IOException {
         // The request must name the term, which the metadata response omits.
         String term = Folders.readProperties(master.store().resolve("dledger-" + id(master) + "/currterm"))
                 .get("currTerm");
@@ -120,7 +128,7 @@ final class DledgerGroup implements ReplicaGroup {
                 Map.of(
                         "term", Objects.requireNonNull(term),
                         "transferId", id(master),
-                        "transfereeId", id(allBut(master).get(0))));
+                        "transfereeId", id(successor)));
         Polling.until("the leadership has moved; the response was " + response, () -> leaderAmong(allBut(master))
                 .isPresent());
     }
@@ -157,8 +165,8 @@ final class DledgerGroup implements ReplicaGroup {
         }
     }
 
-    private static long queueEnd(Broker broker) throws IOException {
-        return new BrokerAdmin(broker.address()).queueEnd(PacedProducer.TOPIC, 0);
+    private long queueEnd(Broker broker) throws IOException {
+        return new BrokerAdmin(broker.address()).queueEnd(topic, 0);
     }
 
     private String id(Broker broker) {

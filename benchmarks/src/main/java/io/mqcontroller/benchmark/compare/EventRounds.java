@@ -6,10 +6,16 @@ import io.mqcontroller.it.fault.CableFault;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.MasterFault;
 import io.mqcontroller.it.fault.Network;
+import io.mqcontroller.it.process.ManagedProcess;
+import io.mqcontroller.it.recovery.CpuUsage;
+import io.mqcontroller.it.recovery.Disruption;
+import io.mqcontroller.it.recovery.SteadyLoad;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,24 +30,31 @@ final class EventRounds {
 
     private final Column column;
     private final ReplicaGroup group;
-    private final PacedProducer producer;
+    private final SteadyLoad load;
     private final @Nullable ClientCrowd crowd;
     private final @Nullable Network network;
     private final DisruptionTable table;
+    private final RoundOptions options;
+
+    /** The processes that have been master. */
+    private final Set<ManagedProcess> promoted = new HashSet<>();
+
     private int slaveFaults;
 
     /** @param network needed for a partition only */
     EventRounds(
             Column column,
             ReplicaGroup group,
-            PacedProducer producer,
+            SteadyLoad load,
             @Nullable ClientCrowd crowd,
             @Nullable Network network,
+            RoundOptions options,
             DisruptionTable table) {
         this.column = column;
         this.crowd = crowd;
         this.group = group;
-        this.producer = producer;
+        this.load = load;
+        this.options = options;
         this.network = network;
         this.table = table;
     }
@@ -52,77 +65,109 @@ final class EventRounds {
      */
     static long refreshDelayMs(int round, int rounds) {
         int slot = rounds / 2 + (round % 2 == 0 ? round / 2 : -(round + 1) / 2);
-        return PacedProducer.REFRESH_INTERVAL_MS * (2L * slot + 1) / (2L * rounds);
+        return SteadyLoad.REFRESH_INTERVAL_MS * (2L * slot + 1) / (2L * rounds);
     }
 
     /** @param endNanos no event begins later */
-    void run(Set<ComparedEvent> events, int rounds, long endNanos) throws IOException {
-        awaitSteady();
-        producer.awaitReceptions();
-        for (int round = 0; round < rounds; round++) {
+    void run(Set<ComparedEvent> events, long endNanos) throws IOException {
+        int settleSeconds = options.warmUpSeconds;
+        for (int round = 0; round < options.runs; round++) {
             for (ComparedEvent event : events) {
                 if (System.nanoTime() - endNanos > 0) {
                     return;
                 }
-                measure(event, column + " " + event + " #" + (round + 1), refreshDelayMs(round, rounds));
+                String run = column + " " + event + " #" + (round + 1);
+                measure(event, run, prepare(run, settleSeconds), refreshDelayMs(round, options.runs));
+                settleSeconds = options.settleSeconds;
             }
         }
     }
 
-    private void measure(ComparedEvent event, String run, long refreshDelayMs) throws IOException {
+    private CpuUsage prepare(String run, int settleSeconds) throws IOException {
+        load.ensureSteady();
+        if (options.secondPromotions) {
+            promoteAll();
+        }
         evict(group.brokers());
-        // The eviction itself stalls the brokers.
-        producer.awaitSteady(3);
+        CpuUsage before = CpuUsage.awaitSettledCompilers(Duration.ofSeconds(settleSeconds));
+        if (!load.isSteady()) {
+            print(System.currentTimeMillis(), "  sends are slow or fail before the event");
+            table.remark(column, run + " had slow or failed sends before the event");
+        }
+        return before;
+    }
+
+    private void promoteAll() throws IOException {
+        promoted.add(group.awaitHealthy().process());
+        for (Broker broker : group.brokers()) {
+            if (promoted.add(broker.process())) {
+                group.switchOver(group.awaitHealthy(), broker);
+                load.routeTo(group.awaitHealthy(), SteadyLoad.REFRESH_INTERVAL_MS);
+                load.ensureSteady();
+            }
+        }
+    }
+
+    private void measure(ComparedEvent event, String run, CpuUsage before, long refreshDelayMs) throws IOException {
         Broker master = group.awaitHealthy();
         Broker target = targetOf(event, master);
-        producer.routeTo(master, refreshDelayMs);
-        long struckMs = System.currentTimeMillis();
-        print(
-                struckMs,
-                run + ": begins on " + target.process().name() + "; the master is "
-                        + master.process().name() + ", the route refresh follows in " + refreshDelayMs + " ms");
+        load.routeTo(master, refreshDelayMs);
         try (PhaseWatch watch = new PhaseWatch(group::view)) {
+            long struckMs = System.currentTimeMillis();
+            print(
+                    struckMs,
+                    "  " + event + " begins on " + target.process().name() + "; the route refresh follows in "
+                            + refreshDelayMs + " ms");
             MasterFault fault = cause(event, target);
-            // As long as the send timeout, so that every send that the event caught has ended.
-            producer.awaitSteady(3);
-            // The old master or its companion may still forward the sends. The move to the new master belongs to the
-            // event.
-            producer.refresh(PacedProducer.REFRESH_INTERVAL_MS);
-            if (crowd != null) {
-                crowd.refreshRoutes();
-            }
-            producer.awaitSteady(1);
-            Disruption disruption = disruptionSince(struckMs);
-            table.add(column, event, disruption);
-            Map<String, Long> phases = watch.phases(producer.sends());
+            boolean recovered = awaitRecovery(struckMs);
+            DisruptionTable.Run result =
+                    new DisruptionTable.Run(column, event, before, disruptionSince(struckMs, recovered));
+            table.add(result);
+            Map<String, Long> phases = watch.phases(load.sends());
             phases.forEach((phase, ms) -> addSeconds(event.title + ": " + phase, ms));
-            long healedMs = System.currentTimeMillis();
-            print(healedMs, run + ": " + disruption + " " + phases);
+            long endedMs = System.currentTimeMillis();
+            print(endedMs, run + ": " + result);
+            print(
+                    endedMs,
+                    "  phases " + phases + ", failures " + result.disruption().failures());
+            if (!recovered) {
+                load.close();
+            }
             heal(event, target, fault);
-            print(System.currentTimeMillis(), "  healed; meanwhile " + disruptionSince(healedMs));
-        }
-        if (producer.hasBackedOffSince(struckMs)) {
-            table.remark(column, run + " did not recover before the producer backed off; its figures are lower bounds");
+            Map<String, Long> failures = disruptionSince(endedMs, true).failures();
+            if (recovered && !failures.isEmpty()) {
+                print(System.currentTimeMillis(), "  failures while the group healed " + failures);
+                table.remark(column, "after " + run + ", sends failed while the group healed: " + failures);
+            }
         }
     }
 
-    private Disruption disruptionSince(long wallMs) {
-        return Disruption.since(
-                wallMs, producer.sends(), producer.awaitReceptions(), crowd == null ? List.of() : crowd.sends());
+    private boolean awaitRecovery(long struckMs) {
+        Duration limit = Duration.ofSeconds(options.recoveryLimitSeconds);
+        boolean recovered = load.awaitRecovery(struckMs, limit);
+        if (crowd == null) {
+            return recovered;
+        }
+        crowd.refreshRoutes();
+        return recovered && load.awaitRecovery(struckMs, limit);
+    }
+
+    private Disruption disruptionSince(long wallMs, boolean recovered) {
+        return load.disruptionSince(wallMs, recovered, crowd == null ? List.of() : crowd.sends());
     }
 
     /** A former master restarts, so that each promotion is the first of its process, as most real ones are. */
     private void heal(ComparedEvent event, Broker target, MasterFault fault) throws IOException {
-        if (event == ComparedEvent.SWITCHOVER) {
-            fault.strike(target);
-            target.process().awaitExit(120);
-        }
-        if (target.isRunning()) {
+        if (event != ComparedEvent.SWITCHOVER && target.isRunning()) {
             fault.heal(target);
-        } else {
+        }
+        if (target.isRunning() && event.changesMaster() && !options.secondPromotions) {
+            target.process().terminate(120);
+            restart(target, "after a graceful stop");
+        } else if (!target.isRunning()) {
             restart(target, fault == Fault.ENDED ? "after a graceful stop" : "after a kill");
         }
-        awaitSteady();
+        group.awaitHealthy();
     }
 
     private void restart(Broker broker, String cause) throws IOException {
@@ -160,11 +205,6 @@ final class EventRounds {
         }
     }
 
-    private void awaitSteady() {
-        producer.routeTo(group.awaitHealthy(), PacedProducer.REFRESH_INTERVAL_MS);
-        producer.awaitSteady(1);
-    }
-
     /** The slaves take turns, because a master is slower to readmit a slave that it has evicted repeatedly. */
     private Broker targetOf(ComparedEvent event, Broker master) {
         return switch (event) {
@@ -184,7 +224,8 @@ final class EventRounds {
             }
             case SLAVE_KILLED, MASTER_KILLED -> strike(Fault.KILLED, target);
             case SWITCHOVER -> {
-                group.switchOver(target);
+                List<Broker> all = group.brokers();
+                group.switchOver(target, all.get((all.indexOf(target) + 1) % all.size()));
                 yield Fault.ENDED;
             }
             case MASTER_STOPPED -> {

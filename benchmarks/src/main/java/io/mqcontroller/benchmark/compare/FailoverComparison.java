@@ -9,9 +9,10 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.history.Send;
-import io.mqcontroller.it.history.Stored;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Placement;
 import io.mqcontroller.it.process.ProcessLogs;
+import io.mqcontroller.it.recovery.SteadyLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +28,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs {@code benchmarks/failover compare}: starts one cluster per system, size and rate, measures the events, and prints the tables. */
+/** Runs {@code benchmarks/failover compare}: starts one cluster per system and size, measures the events, and prints the tables. */
 @Command(
         name = "benchmarks/failover compare",
         sortOptions = false,
         usageHelpAutoWidth = true,
         description =
-                "Measures the pause and the failed sends of a default producer, and a consumer's delay, on three replicas with"
+                "Measures the pause, the recovery time and the failed sends of a default producer, and a consumer's delay, on three replicas with"
                         + " conf/broker-safe.conf. Prints each run, and Markdown tables at the end, also when interrupted."
                         + " Values in lists are separated by commas.")
 public final class FailoverComparison implements Callable<Integer> {
@@ -73,13 +74,33 @@ public final class FailoverComparison implements Callable<Integer> {
             names = "--jvm",
             paramLabel = "OPTIONS",
             description =
-                    "The JVM options of brokers in controller mode, in place of a small heap without the optimizing compiler.")
+                    "The JVM options of brokers in controller mode, in place of the launcher's heap and collector.")
     private @Nullable String jvmOptions;
 
-    @Option(names = "--runs", description = "Runs of each event: ${DEFAULT-VALUE}.")
-    private int runs = 5;
+    @Option(
+            names = "--client-release",
+            split = ",",
+            paramLabel = "RELEASE",
+            description = "Of RocketMQ's client, such as 4.9.7 or 5.3.3; the newest by default.")
+    private List<String> releases = List.of(Checkout.NEWEST_RELEASE);
 
-    @Option(names = "--minutes", description = "No run begins later after a system's start: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--client-setting",
+            paramLabel = "NAME=VALUE",
+            description = "A property of the producer and the consumer, such as sendMsgTimeout; may be repeated."
+                    + " A name with a dot is a system property.")
+    private Map<String, String> clientSettings = Map.of();
+
+    @Option(names = "--callers", description = "The most synchronous sends in flight: ${DEFAULT-VALUE}.")
+    private int callers = SteadyLoad.CALLERS;
+
+    @CommandLine.Mixin
+    private RoundOptions rounds = new RoundOptions();
+
+    @Option(names = "--idle", description = "Also measures the CPU and the memory of idle replicas.")
+    private boolean idle;
+
+    @Option(names = "--minutes", description = "No run begins later after a load's start: ${DEFAULT-VALUE}.")
     private double minutes = 600;
 
     @Option(names = "--secured", description = "Secures our cluster with mqctl security init. The others stay open.")
@@ -121,15 +142,17 @@ public final class FailoverComparison implements Callable<Integer> {
     /** The exit code: 1 if a system could not be measured, or lost an acknowledged message. */
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (runs < 1
+        if (rounds.runs < 1
+                || callers < 1
                 || rates.stream().anyMatch(rate -> rate < 1)
                 || minutes <= 0
                 || systems.isEmpty()
                 || events.isEmpty()) {
             System.err.println(
-                    "nothing to measure: give --runs, --rate and --minutes above 0, and at least one system and event");
+                    "nothing to measure: give --runs, --rate, --callers and --minutes above 0, and at least one system and event");
             return CommandLine.ExitCode.USAGE;
         }
+        releases.forEach(Checkout::rocketMqJars);
         Files.createDirectories(out.toAbsolutePath().getParent());
         if (classArchives) {
             StartupArchives.use();
@@ -141,9 +164,7 @@ public final class FailoverComparison implements Callable<Integer> {
             for (ComparedSystem system : EnumSet.copyOf(systems)) {
                 for (ComparedSize size : EnumSet.copyOf(sizes)) {
                     if (system != ComparedSystem.DLEDGER || size == ComparedSize.NEW) {
-                        for (int rate : rates) {
-                            passed &= !exiting && attempt(new Column(system, size, rate), network, table);
-                        }
+                        passed &= measureLoads(system, size, network, table);
                     }
                 }
             }
@@ -151,7 +172,20 @@ public final class FailoverComparison implements Callable<Integer> {
         return passed ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
-    /** The next column has a cluster of its own, so it can run after a failure. */
+    private boolean measureLoads(
+            ComparedSystem system, ComparedSize size, @Nullable Network network, DisruptionTable table)
+            throws InterruptedException {
+        boolean passed = true;
+        for (String release : releases) {
+            for (int rate : rates) {
+                passed &= !exiting && attempt(new Column(system, size, rate, release), network, table);
+            }
+        }
+        closeGroup();
+        return passed;
+    }
+
+    /** After a failure, the next column gets a new cluster. */
     private boolean attempt(Column column, @Nullable Network network, DisruptionTable table)
             throws InterruptedException {
         try {
@@ -164,9 +198,8 @@ public final class FailoverComparison implements Callable<Integer> {
                         "incomplete and not verified: "
                                 + e.toString().lines().findFirst().orElse(""));
             }
-            return false;
-        } finally {
             closeGroup();
+            return false;
         }
     }
 
@@ -174,8 +207,36 @@ public final class FailoverComparison implements Callable<Integer> {
     private boolean measure(Column column, @Nullable Network network, DisruptionTable table)
             throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + (long) (minutes * 60e9);
+        ReplicaGroup group = runningGroup(column, network);
+        SteadyLoad.Clients application =
+                new SteadyLoad.Clients(column.client(), column.rate(), callers, clientSettings);
+        group.onLoad(column.toString());
+        boolean complete;
+        try (SteadyLoad load = new SteadyLoad(group.driver(), column.toString(), group.brokers(), application)) {
+            int clients = Objects.requireNonNullElse(crowdSize, column.size().clients);
+            try (ClientCrowd crowd =
+                    clients <= 0 ? null : ClientCrowd.start(group.driver(), group.brokers(), clients)) {
+                new EventRounds(column, group, load, crowd, network, rounds, table)
+                        .run(EnumSet.copyOf(events), endNanos);
+            }
+            complete = verify(column, load, table);
+        }
+        if (idle) {
+            IdleUsage usage = IdleUsage.measure(group.brokers());
+            table.addFigure(column, "idle CPU of a replica, % of a core", usage.percentOfCore());
+            table.addFigure(column, "idle memory of a replica, MiB", usage.memoryMegabytes());
+        }
+        return complete;
+    }
+
+    private ReplicaGroup runningGroup(Column column, @Nullable Network network) {
+        synchronized (this) {
+            if (running != null) {
+                return running;
+            }
+        }
         if (logs != null) {
-            ProcessLogs.collectInto(logs.resolve(column.toString()));
+            ProcessLogs.collectInto(logs.resolve(column.system() + "-" + column.size()));
         }
         if (network != null) {
             // The previous system may have failed during a partition.
@@ -187,38 +248,27 @@ public final class FailoverComparison implements Callable<Integer> {
         }
         System.out.println(column + " runs in " + group.folder());
         group.prepare();
-        boolean complete;
-        try (PacedProducer producer = new PacedProducer(group, column.rate())) {
-            int clients = Objects.requireNonNullElse(crowdSize, column.size().clients);
-            try (ClientCrowd crowd =
-                    clients <= 0 ? null : ClientCrowd.start(group.driver(), group.brokers(), clients)) {
-                new EventRounds(column, group, producer, crowd, network, table)
-                        .run(EnumSet.copyOf(events), runs, endNanos);
-            }
-            complete = verify(column, producer, table);
-        }
-        IdleUsage idle = IdleUsage.measure(group.brokers());
-        table.addFigure(column, "idle CPU of a replica, % of a core", idle.percentOfCore());
-        table.addFigure(column, "idle memory of a replica, MiB", idle.memoryMegabytes());
-        return complete;
+        return group;
     }
 
-    private boolean verify(Column column, PacedProducer producer, DisruptionTable table) {
-        List<Stored> stored = producer.finishAndRead();
-        List<Send> lost = NothingAcknowledgedIsLost.lost(producer.sends(), stored);
+    private boolean verify(Column column, SteadyLoad load, DisruptionTable table) {
+        List<Send> lost = load.finishAndFindLost();
         lost.forEach(send -> System.out.println(NothingAcknowledgedIsLost.LOST + send));
-        long acknowledged =
-                producer.sends().stream().filter(Send::isAcknowledged).count();
+        int acknowledged = load.acknowledged().size();
         table.remark(
                 column,
                 lost.size() + " of " + acknowledged + " acknowledged messages lost"
                         + (secured && column.system() == ComparedSystem.OURS ? "; secured" : "")
+                        + (rounds.secondPromotions ? "; second promotions" : "")
+                        + (clientSettings.isEmpty() ? "" : "; clients with " + clientSettings)
                         + (configuration.isEmpty() ? "" : "; with " + configuration));
         return lost.isEmpty();
     }
 
     private ReplicaGroup start(Column column, Placement placement) {
-        TestCluster.Builder builder = ReferenceCluster.recommended().placement(placement);
+        TestCluster.Builder builder =
+                ReferenceCluster.recommended().launcherJvms().placement(placement);
+        Optional.ofNullable(jvmOptions).ifPresent(builder::brokerJvm);
         Map<String, String> keys = new HashMap<>(configuration);
         keys.putIfAbsent("mappedFileSizeCommitLog", Integer.toString(AgedStore.LOG_FILE_BYTES));
         if (column.system() != ComparedSystem.OURS) {
@@ -241,8 +291,6 @@ public final class FailoverComparison implements Callable<Integer> {
         return new ControllerModeGroup(ReferenceCluster.start(builder, ours && secured, cluster -> {
             List<Broker> brokers = cluster.servers().brokers();
             store.ifPresent(aged -> aged.writeTo(brokers, ours ? 1 : 0));
-            Optional.ofNullable(jvmOptions)
-                    .ifPresent(options -> brokers.forEach(broker -> broker.useJvmOptions(options)));
             cluster.servers().heal();
         }));
     }

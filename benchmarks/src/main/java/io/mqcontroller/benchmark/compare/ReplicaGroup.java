@@ -29,6 +29,9 @@ interface ReplicaGroup extends AutoCloseable {
     /** Makes the group ready for its first client and its first event. */
     void prepare();
 
+    /** Names the topic that receives messages from now on. Without controllers, only its queues show that slaves replicate. */
+    default void onLoad(String topic) {}
+
     /** Waits until both slaves replicate, and returns the master. */
     Broker awaitHealthy();
 
@@ -36,7 +39,7 @@ interface ReplicaGroup extends AutoCloseable {
     void awaitContinuesWithout(Broker broker);
 
     /** Moves the master role, and returns when the successor is elected. */
-    void switchOver(Broker master) throws IOException;
+    void switchOver(Broker master, Broker successor) throws IOException;
 
     default List<Broker> allBut(Broker broker) {
         return brokers().stream().filter(other -> other != broker).toList();

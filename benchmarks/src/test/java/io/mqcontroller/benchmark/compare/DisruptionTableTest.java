@@ -2,38 +2,54 @@ package io.mqcontroller.benchmark.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.it.recovery.CpuUsage;
+import io.mqcontroller.it.recovery.Disruption;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DisruptionTableTest {
 
-    private static final Column APACHE = new Column(ComparedSystem.APACHE, ComparedSize.NEW, 20);
-    private static final Column DLEDGER = new Column(ComparedSystem.DLEDGER, ComparedSize.NEW, 20);
+    private static final Column APACHE = new Column(ComparedSystem.APACHE, ComparedSize.NEW, 20, "5.5.1");
+    private static final Column DLEDGER = new Column(ComparedSystem.DLEDGER, ComparedSize.NEW, 20, "5.5.1");
 
     @Test
     void showsMediansWorstRunsAndMissingRuns() {
         DisruptionTable table = new DisruptionTable();
-        table.add(APACHE, ComparedEvent.SWITCHOVER, new Disruption(900, 30, Map.of("a", 1L)));
-        table.add(APACHE, ComparedEvent.SWITCHOVER, new Disruption(100, 30, Map.of("a", 3L, "b", 4L)));
-        table.add(APACHE, ComparedEvent.SWITCHOVER, new Disruption(200, 30, Map.of()));
-        table.add(DLEDGER, ComparedEvent.SLAVE_HANGS, new Disruption(70, 30, Map.of()));
+        table.add(run(APACHE, ComparedEvent.SWITCHOVER, true, 900, Map.of("a", 1L)));
+        table.add(run(APACHE, ComparedEvent.SWITCHOVER, false, 100, Map.of("a", 3L, "b", 4L)));
+        table.add(run(APACHE, ComparedEvent.SWITCHOVER, true, 200, Map.of()));
+        table.add(run(DLEDGER, ComparedEvent.SLAVE_HANGS, true, 70, Map.of()));
         table.addFigure(APACHE, "start, s", 3);
         table.addFigure(APACHE, "start, s", 4);
         table.remark(DLEDGER, "incomplete");
 
         assertEquals(
                 """
-                | cluster | event | runs | median pause | worst pause | median delay | worst delay | failed sends in all runs |
-                | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |
-                | Apache's controller, 20 sends/s | switchover | 3 | 0.20 s | 0.90 s | 0.03 s | 0.03 s | 8 |
-                | DLedger mode, 20 sends/s | a slave hangs | 1 | 0.07 s | 0.07 s | 0.03 s | 0.03 s | 0 |
+                | event | cluster | runs | median pause | worst pause | median recovery | worst recovery | median delay | worst delay | failed sends |
+                | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+                | switchover | Apache's controller, 20 sends/s, client 5.5.1 | 3 | 0.20 | 0.90 | 1.50 | >60.00 | 0.03 | 0.03 | 8 |
+                | a slave hangs | DLedger mode, 20 sends/s, client 5.5.1 | 1 | 0.07 | 0.07 | 1.50 | 1.50 | 0.03 | 0.03 | 0 |
 
-                | median | Apache's controller, 20 sends/s | DLedger mode, 20 sends/s |
+                | event | cluster | runs | last failure | sends not made | most connections opened | most closed | silent seconds | CPU before | compilers before | requirement |
+                | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+                | switchover | Apache's controller, 20 sends/s, client 5.5.1 | 3 | 1.20 | 15 | 2 | 1 | 0 | 60% | 5% | violated in 2 |
+                | a slave hangs | DLedger mode, 20 sends/s, client 5.5.1 | 1 | none | 5 | 2 | 1 | 0 | 60% | 5% | none |
+
+                | median | Apache's controller, 20 sends/s, client 5.5.1 | DLedger mode, 20 sends/s, client 5.5.1 |
                 | --- | ---: | ---: |
                 | start, s | 3.50 | not run |
 
-                - DLedger mode, 20 sends/s: incomplete
+                - DLedger mode, 20 sends/s, client 5.5.1: incomplete
                 """,
                 table.markdown());
+    }
+
+    private static DisruptionTable.Run run(
+            Column column, ComparedEvent event, boolean recovered, long pauseMs, Map<String, Long> failures) {
+        return new DisruptionTable.Run(
+                column,
+                event,
+                new CpuUsage(60, 5),
+                new Disruption(recovered, pauseMs, recovered ? 1_500 : 60_000, 1_200, failures, 5, 2, 1, 0, 30));
     }
 }

@@ -28,6 +28,9 @@ public final class Broker implements AutoCloseable {
     /** The cluster all test brokers are in. */
     public static final String CLUSTER = "DefaultCluster";
 
+    /** The heap and the collector of {@code bin/mqbroker}, for unmodified brokers, which start without it. */
+    public static final String LAUNCHER_JVM = "-Xms1g -Xmx1g -XX:+UseG1GC -XX:MetaspaceSize=256m";
+
     /** What a broker logs every second, of no interest here. */
     private static final List<String> NOISE = List.of("PopReviveService", "[WATERMARK]");
 

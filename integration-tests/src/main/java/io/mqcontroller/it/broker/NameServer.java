@@ -14,12 +14,17 @@ import java.util.Optional;
 
 /** Apache's name server: a process of its own, or those in the processes of controllers. */
 public final class NameServer implements AutoCloseable {
+    /** The heap and the collector of {@code bin/mqnamesrv}. */
+    public static final String LAUNCHER_JVM = "-Xms512m -Xmx512m -XX:+UseG1GC";
+
+    public static final String SMALL_JVM = "-Xms64m -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+
     private static final int LINES_OF_A_START = 50;
 
     private final String address;
     private final Host host;
     private final Path folder;
-    private String jvmOptions = "-Xms64m -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+    private String jvmOptions = SMALL_JVM;
     private Optional<ManagedProcess> process = Optional.empty();
 
     /** Those in the processes of controllers. */
@@ -30,6 +35,11 @@ public final class NameServer implements AutoCloseable {
     }
 
     public NameServer(String version, Host host, Path folder) {
+        this(version, host, folder, SMALL_JVM);
+    }
+
+    public NameServer(String version, Host host, Path folder, String jvmOptions) {
+        this.jvmOptions = jvmOptions;
         int port = Ports.free();
         address = host.at(port);
         this.host = host;

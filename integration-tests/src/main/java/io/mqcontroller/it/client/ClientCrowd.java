@@ -2,9 +2,11 @@ package io.mqcontroller.it.client;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.process.Patience;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 public final class ClientCrowd implements AutoCloseable {
 
     private static final String TOPIC = "crowd";
+
+    /** Gives each crowd on a cluster its own log. */
+    private static final AtomicInteger STARTS = new AtomicInteger();
 
     private final ManagedProcess process;
     private final ParsedOutput<Send> sends;
@@ -28,7 +33,13 @@ public final class ClientCrowd implements AutoCloseable {
     /** Returns when all clients have started. */
     public static ClientCrowd start(DriverLauncher driver, List<Broker> brokers, int clients) {
         driver.createTopic(TOPIC, brokers);
-        ClientCrowd crowd = new ClientCrowd(driver.start("crowd", TOPIC, List.of(Integer.toString(clients))));
+        ClientCrowd crowd = new ClientCrowd(driver.start(
+                "crowd-" + STARTS.incrementAndGet(),
+                Checkout.NEWEST_RELEASE,
+                DriverLauncher.SMALL_JVM,
+                "crowd",
+                TOPIC,
+                List.of(Integer.toString(clients))));
         crowd.awaitConfirmations(1);
         return crowd;
     }

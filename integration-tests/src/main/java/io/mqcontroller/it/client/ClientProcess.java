@@ -12,6 +12,10 @@ import java.util.Map;
 
 /** Apache's client in a process of its own, through the client driver. */
 public final class ClientProcess implements AutoCloseable {
+    /** Makes the driver's producer try each send once, and find a new master soon: most tests measure the servers, not the client. */
+    public static final String SINGLE_ATTEMPT =
+            "retryTimesWhenSendFailed=0 retryTimesWhenSendAsyncFailed=0 pollNameServerInterval=100";
+
     /** A broker that has just started on a busy machine may answer later than the client waits. */
     private static final int TOPIC_TRIES = 3;
 
@@ -45,29 +49,19 @@ public final class ClientProcess implements AutoCloseable {
     /** Sends until {@link #finish}: so many messages a second, each tried once with this time limit. */
     public static ClientProcess producer(
             Path folder, String nameServer, String topic, String keyPrefix, int ratePerSecond, int timeoutMs) {
-        return new ClientProcess(
-                "producer-" + keyPrefix,
+        return sender(
                 folder,
-                "produce",
                 nameServer,
                 topic,
                 keyPrefix,
-                Integer.toString(ratePerSecond),
-                Integer.toString(timeoutMs));
+                SINGLE_ATTEMPT + " rate=" + ratePerSecond + " sendMsgTimeout=" + timeoutMs);
     }
 
     /** Sends until {@link #finish} as RocketMQ's producers do by themselves, but asks the name server so often. */
     public static ClientProcess ordinaryProducer(
             Path folder, String nameServer, String topic, String keyPrefix, int ratePerSecond, long pollMs) {
-        return new ClientProcess(
-                "producer-" + keyPrefix,
-                folder,
-                "produce-ordinarily",
-                nameServer,
-                topic,
-                keyPrefix,
-                Integer.toString(ratePerSecond),
-                Long.toString(pollMs));
+        return sender(
+                folder, nameServer, topic, keyPrefix, "rate=" + ratePerSecond + " pollNameServerInterval=" + pollMs);
     }
 
     /**
@@ -97,23 +91,28 @@ public final class ClientProcess implements AutoCloseable {
             int ratePerSecond,
             int timeoutMs,
             int connections) {
-        return new ClientProcess(
-                "producer-" + keyPrefix,
+        return sender(
                 folder,
-                "press",
                 nameServer,
                 topic,
                 keyPrefix,
-                Integer.toString(ratePerSecond),
-                Integer.toString(timeoutMs),
-                Integer.toString(connections));
+                SINGLE_ATTEMPT + " async=true rate=" + ratePerSecond + " sendMsgTimeout=" + timeoutMs + " connections="
+                        + connections);
+    }
+
+    private static ClientProcess sender(
+            Path folder, String nameServer, String topic, String keyPrefix, String options) {
+        List<String> arguments = new ArrayList<>(List.of("send", nameServer, topic, keyPrefix));
+        arguments.addAll(List.of(options.split(" ")));
+        return new ClientProcess("producer-" + keyPrefix, folder, arguments.toArray(new String[0]));
     }
 
     /** Sends so many mebibytes, a mebibyte a message; returns when all of it is acknowledged. */
     public static void fill(Path folder, String nameServer, String topic, int mebibytes) {
-        try (ClientProcess client =
-                new ClientProcess("fill-" + topic, folder, "fill", nameServer, topic, Integer.toString(mebibytes))) {
-            if (client.process.awaitExit(300) != 0) {
+        String options = "count=" + mebibytes + " bytes=1048576 compressMsgBodyOverHowmuch=" + Integer.MAX_VALUE
+                + " sendMsgTimeout=10000 mqClientApiTimeout=10000 retryTimesWhenSendFailed=5 pollNameServerInterval=100";
+        try (ClientProcess client = sender(folder, nameServer, topic, "fill", options)) {
+            if (client.process.awaitExit(300) != 0 || !client.sends().stream().allMatch(Send::isAcknowledged)) {
                 throw new IllegalStateException("cannot fill topic " + topic + ":\n" + client.process.tail(30));
             }
         }

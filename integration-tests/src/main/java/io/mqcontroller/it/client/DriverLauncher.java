@@ -19,18 +19,29 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record DriverLauncher(Path folder, String nameServer, List<String> clientOptions) {
+    static final List<String> SMALL_JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     public ManagedProcess start(String command, String topic, List<String> arguments) {
-        List<String> options = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        return start(command, Checkout.NEWEST_RELEASE, SMALL_JVM, command, topic, arguments);
+    }
+
+    /** Starts a command with this release of the client, and with a log of this name. */
+    public ManagedProcess start(
+            String name,
+            String release,
+            List<String> jvmOptions,
+            String command,
+            String topic,
+            List<String> arguments) {
+        List<String> options = new ArrayList<>(jvmOptions);
         options.addAll(clientOptions);
         List<String> words = new ArrayList<>(List.of(command, nameServer, topic));
         words.addAll(arguments);
-        Path home = folder.resolve("home-" + command);
+        Path home = folder.resolve("home-" + name);
         return ManagedProcess.start(
-                command,
+                name,
                 folder,
-                ApacheCommand.driver(
-                        Checkout.NEWEST_RELEASE, home, String.join(" ", options), words.toArray(new String[0])),
+                ApacheCommand.driver(release, home, String.join(" ", options), words.toArray(new String[0])),
                 Map.of());
     }
 

@@ -67,7 +67,14 @@ public final class TestCluster implements AutoCloseable {
                 .withApacheVersion(builder.version);
         nameServer = builder.kind == ControllerKind.OURS_IN_NAME_SERVER
                 ? new NameServer(controllers)
-                : new NameServer(builder.version, builder.placement.hostOf("namesrv"), folder);
+                : new NameServer(
+                        builder.version,
+                        builder.placement.hostOf("namesrv"),
+                        folder,
+                        builder.launcherJvms ? NameServer.LAUNCHER_JVM : NameServer.SMALL_JVM);
+        if (builder.launcherJvms) {
+            controllers.withJvmOptions(builder.kind.isOurs() ? "" : NameServer.LAUNCHER_JVM);
+        }
         addBrokers();
     }
 
@@ -88,6 +95,8 @@ public final class TestCluster implements AutoCloseable {
         private int brokers = 2;
         private int agents = 0;
         private boolean recommended;
+        private boolean launcherJvms;
+        private Optional<String> brokerJvm = Optional.empty();
         private Placement placement = Placement.LOCAL;
         private final Map<String, String> controllerKeys = new TreeMap<>();
         private final Map<String, String> brokerKeys = new TreeMap<>();
@@ -128,6 +137,18 @@ public final class TestCluster implements AutoCloseable {
         public Builder recommended() {
             recommended = true;
             return brokers(3).agents(3);
+        }
+
+        /** Runs the servers with the launchers' JVM options, instead of small heaps without the optimizing compiler. */
+        public Builder launcherJvms() {
+            launcherJvms = true;
+            return this;
+        }
+
+        /** Replaces the brokers' JVM options. */
+        public Builder brokerJvm(String options) {
+            brokerJvm = Optional.of(options);
+            return this;
         }
 
         /** For tests that are not about timing: a process that a busy machine stalls for seconds keeps its role. */
@@ -241,6 +262,10 @@ public final class TestCluster implements AutoCloseable {
         Broker broker = builder.recommended
                 ? Broker.recommended(builder.version, host, name, folder, keys)
                 : new Broker(builder.version, host, name, folder, keys);
+        if (builder.launcherJvms) {
+            broker.useJvmOptions(brokers.size() < builder.agents ? "" : Broker.LAUNCHER_JVM);
+        }
+        builder.brokerJvm.ifPresent(broker::useJvmOptions);
         brokers.add(broker);
         return broker;
     }

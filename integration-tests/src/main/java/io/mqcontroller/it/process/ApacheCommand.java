@@ -31,7 +31,8 @@ public final class ApacheCommand {
         return command(
                 version,
                 home,
-                jvmOptions,
+                // The client's POM has no BoringSSL, unlike the servers' libraries that the driver runs with.
+                "-Dio.netty.handler.ssl.noOpenSsl=true " + jvmOptions,
                 ":" + Checkout.clientDriver(),
                 "io.mqcontroller.it.driver.ClientDriver",
                 arguments);

@@ -22,11 +22,16 @@ public final class GrowingFile {
     }
 
     /** The complete lines so far. */
-    public synchronized List<String> lines() {
+    public List<String> lines() {
+        return linesFrom(0);
+    }
+
+    /** The complete lines so far, from this index on. */
+    public synchronized List<String> linesFrom(int first) {
         if (file.toFile().length() > consumedBytes) {
             readAppended();
         }
-        return List.copyOf(lines);
+        return List.copyOf(lines.subList(first, lines.size()));
     }
 
     private void readAppended() {

@@ -171,6 +171,11 @@ public final class ManagedProcess implements AutoCloseable {
         return output.lines();
     }
 
+    /** The same from this index on. */
+    public List<String> linesFrom(int first) {
+        return output.linesFrom(first);
+    }
+
     /** The last lines of the output, for a report of what went wrong; without those in which RocketMQ's logger sets itself up. */
     public String tail(int count) {
         List<String> lines =

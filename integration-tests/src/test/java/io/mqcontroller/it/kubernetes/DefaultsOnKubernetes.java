@@ -37,7 +37,7 @@ class DefaultsOnKubernetes extends ClusterScenarios {
         ManagedProcess producer = ClientHost.inPod(shell)
                 .with("-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false")
                 .with("-Dcom.rocketmq.sendMessageWithVIPChannel=true")
-                .client("produce-ordinarily " + nameServer.ip() + ":9876 old old 5 30000");
+                .client("send " + nameServer.ip() + ":9876 old old rate=5");
         try (ObservedClient client = new ObservedClient("Java with the defaults of 4.4", producer, List.of())) {
             client.awaitFlow();
             partition("partition-node-old-client", master, client::awaitFlow);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.mqcontroller.it.client.ClientProcess;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
 import io.mqcontroller.it.manual.ManualPage;
@@ -85,15 +86,17 @@ class SecuredOnKubernetes extends ClusterScenarios {
         }
         String remoting = release.host("proxy") + ":8080";
         assertCannotSend(pod.with(TLS), remoting);
-        try (ManagedProcess producer =
-                pod.with(TLS).with(USER).client("produce " + remoting + " grpc proxied 5 3000")) {
+        try (ManagedProcess producer = pod.with(TLS)
+                .with(USER)
+                .client("send " + remoting + " grpc proxied rate=5 " + ClientProcess.SINGLE_ATTEMPT)) {
             await("a send through the proxy").untilAsserted(() -> assertContains("SEND_OK", producer.tail(10)));
             producer.endInput(60);
         }
     }
 
     private static void assertCannotSend(ClientHost host, String nameServer) {
-        try (ManagedProcess producer = host.client("produce " + nameServer + " grpc rejected 5 3000")) {
+        try (ManagedProcess producer =
+                host.client("send " + nameServer + " grpc rejected rate=5 " + ClientProcess.SINGLE_ATTEMPT)) {
             await("three attempts").until(() -> Send.parse(producer.lines()).size() >= 3);
             producer.endInput(60);
             assertFalse(Send.parse(producer.lines()).stream().anyMatch(Send::isAcknowledged));

@@ -8,10 +8,7 @@ import io.mqcontroller.it.driver.queue.QueueCommand;
 import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
 import io.mqcontroller.it.driver.send.DirectCommand;
-import io.mqcontroller.it.driver.send.FillCommand;
-import io.mqcontroller.it.driver.send.PacedCommand;
-import io.mqcontroller.it.driver.send.PressCommand;
-import io.mqcontroller.it.driver.send.ProduceCommand;
+import io.mqcontroller.it.driver.send.SendCommand;
 import java.util.Arrays;
 
 /**
@@ -32,8 +29,8 @@ public final class ClientDriver {
     private ClientDriver() {}
 
     /**
-     * First argument: {@code topic}, {@code produce}, {@code produce-ordinarily}, {@code paced}, {@code crowd}, {@code press}, {@code direct},
-     * {@code consume}, {@code read}, {@code fill}, {@code application}, {@code queue}, {@code admin}, {@code errands};
+     * First argument: {@code topic}, {@code send}, {@code crowd}, {@code direct},
+     * {@code consume}, {@code read}, {@code application}, {@code queue}, {@code admin}, {@code errands};
      * then its own.
      */
     public static void main(String[] args) {
@@ -53,22 +50,18 @@ public final class ClientDriver {
         String[] rest = Arrays.copyOfRange(args, Math.min(1, args.length), args.length);
         switch (args.length == 0 ? "" : args[0]) {
             case "topic" -> TopicCommand.run(rest);
-            case "produce" -> ProduceCommand.run(rest);
-            case "produce-ordinarily" -> ProduceCommand.runOrdinarily(rest);
-            case "paced" -> PacedCommand.run(rest);
+            case "send" -> SendCommand.run(rest);
             case "crowd" -> CrowdCommand.run(rest);
-            case "press" -> PressCommand.run(rest);
             case "direct" -> DirectCommand.run(rest);
             case "consume" -> ConsumeCommand.run(rest);
             case "read" -> ReadCommand.run(rest);
-            case "fill" -> FillCommand.run(rest);
             case "application" -> ApplicationCommand.run(rest);
             case "queue" -> QueueCommand.run(rest);
             case "admin" -> AdminCommand.run();
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|produce|produce-ordinarily|paced|crowd|press|direct|consume|read|fill|application|queue|admin|errands ...");
+                        "usage: topic|send|crowd|direct|consume|read|application|queue|admin|errands ...");
         }
     }
 }

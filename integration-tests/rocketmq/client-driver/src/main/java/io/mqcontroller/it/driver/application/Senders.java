@@ -2,7 +2,7 @@ package io.mqcontroller.it.driver.application;
 
 import io.mqcontroller.it.driver.auth.Credentials;
 import io.mqcontroller.it.driver.report.CommandReport;
-import io.mqcontroller.it.driver.send.ProduceCommand;
+import io.mqcontroller.it.driver.send.SendOutcome;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
@@ -83,7 +83,7 @@ final class Senders {
         long startMs = System.currentTimeMillis();
         String outcome;
         try {
-            outcome = ProduceCommand.outcomeOf(send(kind, message, number), key);
+            outcome = SendOutcome.of(send(kind, message, number), key);
         } catch (Exception e) {
             // Even after a rejection, an earlier attempt may have been stored.
             outcome = "unknown " + key + " -1 -1 "

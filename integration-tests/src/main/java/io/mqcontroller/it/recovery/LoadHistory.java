@@ -1,0 +1,151 @@
+package io.mqcontroller.it.recovery;
+
+import io.mqcontroller.it.history.Receptions;
+import io.mqcontroller.it.history.Send;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Evaluates the report of one sending client. It takes the lines as they come, because each poll takes CPU time from the brokers. */
+final class LoadHistory {
+    private static final long SLOW_MS = 500;
+    private static final int OUTCOME_LENGTH = 90;
+
+    private record Mark(String word, long atMs) {}
+
+    private final List<Send> sends = new ArrayList<>();
+    private final List<Mark> marks = new ArrayList<>();
+    private final List<String> routes = new ArrayList<>();
+    private final Map<String, Long> receivedMs = new HashMap<>();
+    private final Map<String, Long> undeliveredSinceMs = new HashMap<>();
+
+    /** The starts of the sends that have overtaken {@link #oldestInFlight}, by number. */
+    private final Map<Integer, Long> overtakingMs = new HashMap<>();
+
+    private int oldestInFlight;
+
+    /** All sends that began before this time have ended. */
+    private long completeUntilMs;
+
+    private long disturbedUntilMs;
+
+    void add(List<String> lines) {
+        Send.parse(lines).forEach(this::addSend);
+        for (String line : lines) {
+            String[] words = line.split(" ", 4);
+            switch (words[0]) {
+                case "RECV" -> {
+                    receivedMs.putIfAbsent(words[2], Long.parseLong(words[1]));
+                    undeliveredSinceMs.remove(words[2]);
+                }
+                case "ROUTE" -> routes.add(words[1]);
+                case "BUSY", "OPENED", "CLOSED", "MASTER" -> marks.add(new Mark(words[0], Long.parseLong(words[1])));
+                default -> {
+                    // Sends, and the output of RocketMQ's logger.
+                }
+            }
+            if (words[0].equals("BUSY")) {
+                disturbedUntilMs = Math.max(disturbedUntilMs, Long.parseLong(words[1]));
+            }
+        }
+    }
+
+    private void addSend(Send send) {
+        sends.add(send);
+        if (!send.isAcknowledged() || send.endMs() - send.startMs() > SLOW_MS) {
+            disturbedUntilMs = Math.max(disturbedUntilMs, send.endMs());
+        }
+        if (send.isAcknowledged() && !receivedMs.containsKey(send.key())) {
+            undeliveredSinceMs.put(send.key(), send.endMs());
+        }
+        overtakingMs.put(Integer.parseInt(send.key().substring(send.key().lastIndexOf('-') + 1)), send.startMs());
+        while (overtakingMs.containsKey(oldestInFlight)) {
+            completeUntilMs = Objects.requireNonNull(overtakingMs.remove(oldestInFlight++));
+        }
+    }
+
+    List<Send> sends() {
+        return List.copyOf(sends);
+    }
+
+    List<String> routes() {
+        return List.copyOf(routes);
+    }
+
+    /** For how long after this time all sends have been acknowledged promptly, with no older send still in flight. */
+    long steadyMs(long sinceMs) {
+        return completeUntilMs - Math.max(sinceMs, disturbedUntilMs);
+    }
+
+    /** Whether the consumer has all messages that were acknowledged in this period. */
+    boolean isDelivered(long fromMs, long toMs) {
+        return undeliveredSinceMs.values().stream().noneMatch(atMs -> atMs >= fromMs && atMs <= toMs);
+    }
+
+    /** Includes the sends that were in flight at the event. Of other clients' sends, only the failures count. */
+    Disruption disruption(long eventMs, long nowMs, boolean recovered, List<Send> others) {
+        List<Send> failed = Stream.concat(sends.stream(), others.stream())
+                .filter(send -> send.endMs() >= eventMs && !send.isAcknowledged())
+                .toList();
+        long[] acks = acknowledgementsMs(eventMs, nowMs);
+        int longest = 1;
+        for (int i = 2; i < acks.length; i++) {
+            longest = acks[i] - acks[i - 1] > acks[longest] - acks[longest - 1] ? i : longest;
+        }
+        long resumedMs = marked("MASTER", eventMs).min().orElse(acks[longest]);
+        return new Disruption(
+                recovered,
+                acks[longest] - acks[longest - 1],
+                Math.max(0, (recovered ? disturbedUntilMs : nowMs) - eventMs),
+                failed.stream().mapToLong(Send::endMs).max().orElse(eventMs) - eventMs,
+                failed.stream()
+                        .collect(Collectors.groupingBy(LoadHistory::outcome, TreeMap::new, Collectors.counting())),
+                marked("BUSY", eventMs).count(),
+                marked("OPENED", eventMs).count(),
+                marked("CLOSED", eventMs).count(),
+                IntStream.range(1, acks.length)
+                        .filter(i -> acks[i - 1] >= resumedMs)
+                        .mapToLong(i -> (acks[i] - acks[i - 1]) / 1_000)
+                        .sum(),
+                longestDelayMs(eventMs, nowMs));
+    }
+
+    /** Begins with the last one before the event. Ends with the present, so that a pause counts before it has ended. */
+    private long[] acknowledgementsMs(long eventMs, long nowMs) {
+        long[] all = sends.stream()
+                .filter(Send::isAcknowledged)
+                .mapToLong(Send::endMs)
+                .toArray();
+        long beforeMs = LongStream.of(all).filter(ms -> ms < eventMs).max().orElse(eventMs);
+        return LongStream.concat(
+                        LongStream.of(beforeMs, nowMs), LongStream.of(all).filter(ms -> ms >= eventMs))
+                .sorted()
+                .toArray();
+    }
+
+    private long longestDelayMs(long eventMs, long nowMs) {
+        long pendingMs = undeliveredSinceMs.values().stream()
+                .filter(atMs -> atMs >= eventMs)
+                .mapToLong(atMs -> nowMs - atMs)
+                .max()
+                .orElse(0);
+        return Math.max(pendingMs, new Receptions(receivedMs).longestDelayMs(sends, eventMs));
+    }
+
+    private LongStream marked(String word, long sinceMs) {
+        return marks.stream()
+                .filter(mark -> mark.word.equals(word) && mark.atMs >= sinceMs)
+                .mapToLong(Mark::atMs);
+    }
+
+    private static String outcome(Send send) {
+        return send.detail().substring(0, Math.min(OUTCOME_LENGTH, send.detail().length()));
+    }
+}

@@ -9,4 +9,12 @@ import io.mqcontroller.controller.state.BrokerId;
  * @param limitMs for how long the master may pause writes
  * @param maxLagBytes that the other replica may lack at the start
  */
-public record HandOverOrder(long number, BrokerId to, long limitMs, long maxLagBytes) {}
+public record HandOverOrder(long number, BrokerId to, long limitMs, long maxLagBytes) {
+    /** How long the master may prepare before it pauses writes. An older mqctl waits 10 s for the outcome. */
+    public static final long PREPARE_MS = 8_000;
+
+    /** Names the successor of a stopping master, which has its own limits. */
+    public static HandOverOrder forStop(BrokerId to) {
+        return new HandOverOrder(0, to, 0, 0);
+    }
+}

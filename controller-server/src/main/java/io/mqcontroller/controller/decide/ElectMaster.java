@@ -138,6 +138,22 @@ public final class ElectMaster {
                 .orElseGet(() -> byNeed(group, live, policy));
     }
 
+    /**
+     * Elects the successor that a stopping master has prepared, unless an ordinary election would avoid it. It has the master's whole
+     * log, even if another replica's last heartbeat shows a longer one.
+     */
+    public static Decision<Election> afterStop(
+            BrokerGroup group, LivenessView live, ElectionPolicy policy, BrokerId successor) {
+        Candidates candidates = new Candidates(group, live);
+        return inSync(group, live, policy, successor)
+                .filter(choice -> candidates.standing(successor) == Candidates.Standing.INTACT
+                        && !candidates.lacksBacklog(successor)
+                        && !group.replicas().get(successor).drained()
+                        && !live.of(successor).overdue())
+                .map(choice -> elected(group, live, choice, reasonNow(group, live)))
+                .orElseGet(() -> byNeed(group, live, policy));
+    }
+
     private static Optional<ElectionPolicy.Choice> inSync(
             BrokerGroup group, LivenessView live, ElectionPolicy policy, BrokerId id) {
         return policy.choose(group, live, Ballot.only(id)).filter(choice -> !choice.unclean());

@@ -3,8 +3,10 @@ package io.mqcontroller.controller.loop;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
+import io.mqcontroller.controller.api.HandOverOrder;
 import io.mqcontroller.controller.api.LeaseAnswer;
 import io.mqcontroller.controller.api.Reply;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.LossAccounting;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
@@ -125,9 +127,19 @@ final class AgentHeartbeats {
                         RoleViews.of(group, liveness),
                         granted.map(LeaseSettings::leaseMs).orElse(0L),
                         granted.isPresent() ? heartbeat.ackRule() : grants.ruleCountedOn(group, heartbeat.id()),
-                        switchOvers.orderFor(heartbeat),
+                        switchOvers.orderFor(heartbeat).or(() -> successorFor(heartbeat, group)),
                         logOrders.orderFor(heartbeat),
                         LossAccounting.misjudgedTails(group.losses(), heartbeat.id()))));
+    }
+
+    /** Only the leader knows the drains, the fitness and the priorities of a stopping master's slaves. */
+    private Optional<HandOverOrder> successorFor(AgentHeartbeat heartbeat, BrokerGroup group) {
+        if (!heartbeat.handOver().seeksSuccessor() || !group.isMaster(heartbeat.id())) {
+            return Optional.empty();
+        }
+        return assessor.assess(group).successors(GroupAssessment.Options.DEFAULT).stream()
+                .findFirst()
+                .map(HandOverOrder::forStop);
     }
 
     /** Takes the heartbeat in without an answer. Returns the refusal if it does not count. */

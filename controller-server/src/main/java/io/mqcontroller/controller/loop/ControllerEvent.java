@@ -36,10 +36,13 @@ public sealed interface ControllerEvent {
             useCase.serve(requests, request, answer);
         }
 
-        /** An agent's heartbeat is urgent only with news that an election waits for. */
+        /** An agent's heartbeat is urgent only with news that an election waits for, or if writes wait for its lease. */
         @Override
         public boolean isUrgent() {
-            return !(request instanceof AgentHeartbeat heartbeat) || heartbeat.resigns() || heartbeat.masterGone();
+            return !(request instanceof AgentHeartbeat heartbeat)
+                    || heartbeat.resigns()
+                    || heartbeat.masterGone()
+                    || heartbeat.known().writesBlocked();
         }
     }
 

@@ -250,6 +250,7 @@ public final class Elections implements LeaderTask {
         }
         return Optional.of(state.heirOf(group)
                 .map(heir -> ElectMaster.handedOver(group, live, policy, heir))
+                .or(() -> state.successorOf(group).map(id -> ElectMaster.afterStop(group, live, policy, id)))
                 .orElseGet(() -> ElectMaster.byNeed(group, live, policy)));
     }
 

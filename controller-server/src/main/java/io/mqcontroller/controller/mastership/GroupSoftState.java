@@ -46,6 +46,8 @@ public final class GroupSoftState {
 
     private BrokerId heir;
     private int heirEpoch = -1;
+    private Optional<BrokerId> successor = Optional.empty();
+    private int successorEpoch = -1;
     private BrokerId restarted;
     private int restartEpoch;
 
@@ -78,6 +80,16 @@ public final class GroupSoftState {
     Optional<BrokerId> heirOf(BrokerGroup group) {
         boolean current = group.master().isPresent() && group.masterEpoch() == heirEpoch;
         return current ? Optional.of(heir) : Optional.empty();
+    }
+
+    /** The group's master stops, and has prepared this replica to succeed it. */
+    void stopsFor(BrokerGroup group, BrokerId prepared) {
+        successor = Optional.of(prepared);
+        successorEpoch = group.masterEpoch();
+    }
+
+    Optional<BrokerId> successorOf(BrokerGroup group) {
+        return successor.filter(id -> group.masterEpoch() == successorEpoch);
     }
 
     /** Notes that the restarted master did not come back. */

@@ -43,6 +43,9 @@ public final class LeaseGrants {
             heartbeat.handOver().to().ifPresent(heir -> elections
                     .softState(group.key())
                     .handsOver(group, heir));
+            heartbeat.handOver().successor().ifPresent(successor -> elections
+                    .softState(group.key())
+                    .stopsFor(group, successor));
             elections.mayBeNeeded(group.key());
             observer.onLeaseGivenBack(group.key());
             LOG.info(
@@ -50,7 +53,12 @@ public final class LeaseGrants {
                     group.key(),
                     heartbeat.id(),
                     group.masterEpoch(),
-                    heartbeat.handOver().to().map(BrokerId::toString).orElse("anybody"),
+                    heartbeat
+                            .handOver()
+                            .to()
+                            .or(heartbeat.handOver()::successor)
+                            .map(BrokerId::toString)
+                            .orElse("anybody"),
                     heartbeat.unfit());
         }
     }

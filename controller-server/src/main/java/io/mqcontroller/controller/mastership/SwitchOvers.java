@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Orders planned switch-overs, and follows them to their end. The master's agent pauses writes, waits until the new
+ * Orders planned switch-overs, and follows them to their end. The master's agent prepares, pauses writes, waits until the new
  * master has the whole log, and gives its lease back with that replica's id, or goes on as before. The leader then
  * elects that replica, and reports success when it accepts writes. So an order that is forgotten, repeated or late does no
  * harm. Soft state of the leader.
@@ -183,7 +183,7 @@ public final class SwitchOvers implements LeaderTask {
     /** Orders a switch-over. The master gets the order with the answer to its next heartbeat. */
     public void order(BrokerGroup group, SwitchOver request, Consumer<Reply<Elected>> answer) {
         HandOverOrder order = new HandOverOrder(++lastOrder, request.to(), request.limitMs(), request.maxLagBytes());
-        long untilMs = clock.nowMs() + request.limitMs() + UNTIL_UNKNOWN_MS;
+        long untilMs = clock.nowMs() + HandOverOrder.PREPARE_MS + request.limitMs() + UNTIL_UNKNOWN_MS;
         underWay.put(
                 group.key(),
                 new UnderWay(order, group.master().orElseThrow(), group.masterEpoch(), untilMs, clock.nowMs(), answer));

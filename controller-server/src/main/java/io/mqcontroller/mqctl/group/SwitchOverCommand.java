@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
                     + " not cancel the switchover."
         })
 public final class SwitchOverCommand extends SessionCommand {
-    /** In which an order reaches the master, and the outcome comes back. */
-    private static final Duration ON_THE_WAY = Duration.ofSeconds(2);
+    /** In which an order reaches the master, the master prepares, and the outcome comes back. */
+    private static final Duration ON_THE_WAY = Duration.ofSeconds(10);
 
     private static final String NEEDS_AGENT = "NEEDS_AGENT";
 

@@ -74,6 +74,7 @@ public final class AgentAnswers {
                 .ifPresent(order -> reply.setHandOver(HandOverOrder.newBuilder()
                         .setOrder(order.number())
                         .setTo(order.to().value())
+                        .setPrepareMs(io.mqcontroller.controller.api.HandOverOrder.PREPARE_MS)
                         .setLimitMs(order.limitMs())
                         .setMaxLagBytes(order.maxLagBytes())));
         answer.logOrder()

@@ -352,7 +352,9 @@ public final class AgentRequests {
                         true,
                         report.getOrder(),
                         report.getTo() > 0 ? Optional.of(new BrokerId(report.getTo())) : Optional.empty(),
-                        cut(report.getFailed()))
+                        cut(report.getFailed()),
+                        report.getSeeksSuccessor(),
+                        report.getSuccessor() > 0 ? Optional.of(new BrokerId(report.getSuccessor())) : Optional.empty())
                 : HandOverReport.NONE;
     }
 

@@ -183,4 +183,17 @@ class DrainTest {
         drain("g", 2, true).value();
         assertEquals(Refusal.NO_ELIGIBLE_REPLICA, h.designate("g", 2).refusal());
     }
+
+    @Test
+    void aDrainedReplicaDoesNotSucceedAStoppingMaster() {
+        Agent master = group("g", 3).get(0);
+        drain("g", 2, true).value();
+        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", true, Optional.empty());
+        assertEquals(
+                new BrokerId(3), master.beat().value().handOver().orElseThrow().to());
+        master.resigns = true;
+        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(new BrokerId(2)));
+        master.beat();
+        isMaster("g", 3);
+    }
 }

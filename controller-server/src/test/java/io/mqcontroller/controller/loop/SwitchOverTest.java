@@ -216,10 +216,46 @@ class SwitchOverTest {
     void nobodyWaitsForGood() {
         group(2);
         Answer<Elected> answer = switchOver(2);
-        agents.pass(LIMIT_MS + 4_000);
+        agents.pass(HandOverOrder.PREPARE_MS + LIMIT_MS + 4_000);
         assertTrue(answer.isWaiting());
         agents.pass(1_500);
         assertTrue(answer.isIndeterminate());
         assertEquals(Optional.empty(), master.beat().value().handOver());
+    }
+
+    private void stopsFor(long successor) {
+        master.resigns = true;
+        master.handOver =
+                new HandOverReport(true, 0, Optional.empty(), "", false, Optional.of(new BrokerId(successor)));
+        master.beat();
+    }
+
+    @Test
+    void stoppingMasterIsToldTheBestSuccessorWhichWinsDespiteAnOlderHeartbeat() {
+        group(3);
+        members.get(1).broker.maxOffset = 10_000;
+        members.get(1).broker.priority = 5;
+        members.get(2).broker.priority = 1;
+        members.forEach(Agent::beat);
+        master.handOver = new HandOverReport(true, 0, Optional.empty(), "", true, Optional.empty());
+        assertEquals(HandOverOrder.forStop(new BrokerId(3)), ordered());
+        stopsFor(3);
+        isMaster(3);
+    }
+
+    @Test
+    void unfitSuccessorOfAStoppingMasterGivesWayToAnotherSlave() {
+        group(3);
+        members.get(1).unfit = "disk";
+        members.get(1).beat();
+        stopsFor(2);
+        isMaster(3);
+    }
+
+    @Test
+    void unknownSuccessorLeadsToAnOrdinaryElection() {
+        group(2);
+        stopsFor(9);
+        isMaster(2);
     }
 }

@@ -29,6 +29,12 @@ public sealed interface AgentAction {
 
         void fence(Fence action);
 
+        void prepare(Prepare action);
+
+        void cancelPreparation(CancelPreparation action);
+
+        void announceMaster(AnnounceMaster action);
+
         void pauseWrites(PauseWrites action);
 
         void resumeWrites(ResumeWrites action);
@@ -132,6 +138,30 @@ public sealed interface AgentAction {
         @Override
         public void executeWith(Executor executor) {
             executor.pauseWrites(this);
+        }
+    }
+
+    /** Prepare a hand-over while writes continue. Answered by {@link AgentEvent.Prepared}, or never. */
+    record Prepare(long number, String successorAddress) implements AgentAction {
+        @Override
+        public void executeWith(Executor executor) {
+            executor.prepare(this);
+        }
+    }
+
+    /** Abandon the last {@link Prepare}, if it is still running. */
+    record CancelPreparation() implements AgentAction {
+        @Override
+        public void executeWith(Executor executor) {
+            executor.cancelPreparation(this);
+        }
+    }
+
+    /** Tell the broker who was elected, be it itself. Precedes the role switch, and also comes while the agent stops. */
+    record AnnounceMaster(String address) implements AgentAction {
+        @Override
+        public void executeWith(Executor executor) {
+            executor.announceMaster(this);
         }
     }
 

@@ -39,8 +39,8 @@ public final class AgentCore {
         heartbeats = new Heartbeats(shared, search, requests, keeper, lease, permit, peers, roles, promises);
         masterWatch = new MasterWatch(shared, search, heartbeats);
         periodicRequests = new PeriodicRequests(shared, search, requests, roles);
-        shutdown = new Shutdown(shared, search, keeper, roles, heartbeats);
-        handOver = new HandOver(shared, keeper, roles, heartbeats);
+        handOver = new HandOver(shared, search, keeper, roles, heartbeats);
+        shutdown = new Shutdown(shared, search, keeper, roles, heartbeats, handOver);
         tasks = List.of(
                 registration,
                 roles,
@@ -48,8 +48,8 @@ public final class AgentCore {
                 peers,
                 promises,
                 permit,
-                shutdown,
                 handOver,
+                shutdown,
                 masterWatch,
                 heartbeats,
                 periodicRequests,
@@ -110,7 +110,8 @@ public final class AgentCore {
             onPermitRevoked(revoked.masterEpoch());
         } else if (event instanceof AgentEvent.WritesPaused paused) {
             handOver.onPaused(paused.number());
-            shutdown.onPaused(paused.number());
+        } else if (event instanceof AgentEvent.Prepared prepared) {
+            handOver.onPrepared(prepared);
         } else if (event instanceof AgentEvent.IdentityStored) {
             registration.onStored();
         } else if (event instanceof AgentEvent.IdentityNotStored notStored) {
@@ -248,6 +249,10 @@ public final class AgentCore {
         }
         boolean newSet =
                 told.syncStateSet().epoch() != shared.view.syncStateSet().epoch();
+        if (told.masterEpoch() != shared.view.masterEpoch()) {
+            told.replica(told.master())
+                    .ifPresent(master -> shared.actions.add(new AgentAction.AnnounceMaster(master.address())));
+        }
         shared.view = told;
         roles.learn(told.masterEpoch(), "a controller");
         keeper.onView();
@@ -307,7 +312,11 @@ public final class AgentCore {
     /** Takes an order to hand over, if this replica is still the master that sent the heartbeat. */
     private void onOrder(ControllerRequest.Heartbeat sent, ControllerAnswer.Heartbeat answer) {
         if (shared.isMaster() && sent.roleEpoch() == shared.roleEpoch) {
-            answer.handOver().ifPresent(handOver::onOrder);
+            if (sent.handOver().seeksSuccessor()) {
+                handOver.onSuccessorChosen(answer.handOver().map(HandOverOrder::to));
+            } else {
+                answer.handOver().ifPresent(handOver::onOrder);
+            }
         }
     }
 

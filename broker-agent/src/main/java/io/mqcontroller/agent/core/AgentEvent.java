@@ -100,6 +100,13 @@ public sealed interface AgentEvent {
         }
     }
 
+    /**
+     * Answers {@link AgentAction.Prepare}.
+     *
+     * @param failure empty: the broker is prepared
+     */
+    record Prepared(long number, String failure) implements AgentEvent {}
+
     /** No write that was begun before can be appended any more. Answers {@link AgentAction.PauseWrites}. */
     record WritesPaused(long number) implements AgentEvent {}
 

@@ -8,11 +8,19 @@ import java.util.Objects;
  * @param order the newest that has ended; 0: none
  * @param to the replica that is to be elected; 0: none in particular
  * @param failed why it was given up, with the reason by name first; empty: it was not
+ * @param seeksSuccessor whether this master is about to stop, and asks the leader which slave should succeed it
+ * @param successor in place of {@code to} at a stop. For {@code to} a leader would ignore a pause of elections, and might elect
+ *     the stopping master again
  */
-public record HandOverReport(long order, long to, String failed) {
+public record HandOverReport(long order, long to, String failed, boolean seeksSuccessor, long successor) {
     public static final HandOverReport NONE = new HandOverReport(0, 0, "");
 
     public HandOverReport {
         Objects.requireNonNull(failed, "failed");
+    }
+
+    /** The report of an agent that is not stopping. */
+    public HandOverReport(long order, long to, String failed) {
+        this(order, to, failed, false, 0);
     }
 }

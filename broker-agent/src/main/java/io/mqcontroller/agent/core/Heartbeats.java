@@ -183,7 +183,9 @@ final class Heartbeats implements AgentTask {
     private HandOverReport handOver(boolean resigns) {
         HandOverReport known = shared.handOver;
         boolean named = resigns && shared.heirEpoch == shared.resignedEpoch;
-        return named ? known : new HandOverReport(known.order(), 0, known.failed());
+        return named
+                ? known
+                : new HandOverReport(known.order(), 0, known.failed(), shared.stopRequested && shared.isMaster(), 0);
     }
 
     private HeartbeatStatus status() {

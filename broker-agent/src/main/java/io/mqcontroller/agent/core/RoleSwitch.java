@@ -107,7 +107,7 @@ final class RoleSwitch implements AgentTask {
 
     private boolean wantsSwitch() {
         return shared.isRegistered()
-                && !shared.stopping
+                && !shared.stopRequested
                 && hasMaster()
                 && shared.view.masterEpoch() == shared.knownMasterEpoch
                 && shared.roleEpoch != shared.view.masterEpoch();

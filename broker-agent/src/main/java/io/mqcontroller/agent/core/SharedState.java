@@ -60,7 +60,12 @@ final class SharedState {
     /** As master: see {@link Evictions#isIsolated}. */
     boolean isolated;
 
+    /** The process is to end. A master keeps its role until it has handed over. */
+    boolean stopRequested;
+
+    /** The process is to end, and has no permit any more. */
     boolean stopping;
+
     private long lastQuestion;
 
     SharedState(AgentSettings settings) {

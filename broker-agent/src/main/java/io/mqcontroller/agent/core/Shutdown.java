@@ -1,29 +1,31 @@
 package io.mqcontroller.agent.core;
 
 /**
- * Shuts the agent down. A master stops taking writes, waits a moment for those that have begun and for another member
- * of its set to have all it has, and then gives its role back, so that the next master can begin at once.
+ * Shuts the agent down. A master first runs a {@link HandOver}. It then fences its broker and gives its role back, so that the next
+ * master can begin immediately. If the hand-over has left no other member with the whole log, one gets a last moment to catch up.
  */
 final class Shutdown implements AgentTask {
     private static final long CATCH_UP_MS = 1_000;
     private static final long RESIGN_MS = 2_000;
     private static final long LOOK_MS = 10;
-    /** The number of its pause of writes; those of hand-overs are above 0. */
-    private static final long PAUSE = -1;
+    /** After the leader has the resignation. The broker forwards to the winner; without one, it must ask the name servers. */
+    private static final long ELECTION_MS = 250;
 
     private final SharedState shared;
     private final LeaderSearch search;
     private final SyncStateSetKeeper keeper;
     private final RoleSwitch roles;
     private final Heartbeats heartbeats;
+    private final HandOver handOver;
     private Phase phase = Phase.NONE;
     private long dueMs = Long.MAX_VALUE;
     private long lookedMs;
-    private boolean logMayGrow;
+    private boolean expectsElection;
     private int heldEpoch = SharedState.NO_EPOCH;
 
     private enum Phase {
         NONE,
+        HANDING_OVER,
         CATCHING_UP,
         RESIGNING,
         OVER
@@ -34,27 +36,36 @@ final class Shutdown implements AgentTask {
             LeaderSearch search,
             SyncStateSetKeeper keeper,
             RoleSwitch roles,
-            Heartbeats heartbeats) {
+            Heartbeats heartbeats,
+            HandOver handOver) {
         this.shared = shared;
         this.search = search;
         this.keeper = keeper;
         this.roles = roles;
         this.heartbeats = heartbeats;
+        this.handOver = handOver;
     }
 
     void begin() {
-        if (shared.stopping) {
+        if (shared.stopRequested) {
             return;
         }
+        shared.stopRequested = true;
+        expectsElection = shared.isMaster() && keeper.acking().size() > 1;
+        if (expectsElection || handOver.isUnderWay()) {
+            phase = Phase.HANDING_OVER;
+            handOver.onStop();
+        } else {
+            fence();
+        }
+    }
+
+    private void fence() {
         boolean elected = shared.isRegistered() && roles.isElected();
         boolean wrote = shared.isMaster();
         heldEpoch = shared.view.masterEpoch();
         shared.stopping = true;
-        // A write that is appended after the next master has stopped copying waits for it until its client gives up.
-        logMayGrow = wrote && keeper.acking().size() > 1;
-        if (logMayGrow) {
-            shared.actions.add(new AgentAction.PauseWrites(PAUSE));
-        }
+
         if (wrote) {
             roles.leaveRole("the agent stops");
         }
@@ -64,7 +75,7 @@ final class Shutdown implements AgentTask {
         }
         phase = Phase.CATCHING_UP;
         lookedMs = shared.nowMs;
-        dueMs = shared.nowMs + (wrote ? CATCH_UP_MS : 0);
+        dueMs = shared.nowMs + (wrote && !handOver.isComplete() ? CATCH_UP_MS : 0);
     }
 
     @Override
@@ -72,23 +83,19 @@ final class Shutdown implements AgentTask {
         return phase == Phase.CATCHING_UP ? Math.min(dueMs, lookedMs + LOOK_MS) : dueMs;
     }
 
-    /** No write that saw the permit can be appended any more. */
-    void onPaused(long number) {
-        if (number == PAUSE) {
-            logMayGrow = false;
-        }
-    }
-
     /** To be called only with a report that was made after the broker was fenced. */
     void onReport() {
         lookedMs = shared.nowMs;
-        if (phase == Phase.CATCHING_UP && !logMayGrow && keeper.somebodyElseHasAll()) {
+        if (phase == Phase.CATCHING_UP && keeper.somebodyElseHasAll()) {
             resign();
         }
     }
 
     @Override
     public void advance() {
+        if (phase == Phase.HANDING_OVER && !handOver.isUnderWay()) {
+            fence();
+        }
         if (phase == Phase.CATCHING_UP && shared.nowMs >= dueMs) {
             resign();
         }
@@ -108,7 +115,7 @@ final class Shutdown implements AgentTask {
     /** The leader has answered this heartbeat. */
     void onAnswered(long heartbeat) {
         if (phase == Phase.RESIGNING && heartbeats.hasResigned(heartbeat)) {
-            end();
+            dueMs = Math.min(dueMs, shared.nowMs + (expectsElection ? ELECTION_MS : 0));
         }
     }
 

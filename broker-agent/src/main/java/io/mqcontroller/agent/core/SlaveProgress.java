@@ -8,7 +8,7 @@ package io.mqcontroller.agent.core;
  * @param ackOffset the offset that it has confirmed over the newest connection; -1: none yet
  * @param learner it must never be in the SyncStateSet
  * @param hasTables whether it has what the master keeps beside the log, above all how far consumers have read, as it
- *     was when writes were paused last; true for a slave that can't tell
+ *     was at the last flush for a hand-over; true for a slave that can't tell
  * @param messagesBehind how many messages it has not confirmed; -1: they are not counted
  * @param metadataLagMs how long it has lacked a change of broker metadata that a client has waited for; 0: it lacks none
  */

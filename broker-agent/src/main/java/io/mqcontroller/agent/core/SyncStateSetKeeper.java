@@ -134,6 +134,10 @@ final class SyncStateSetKeeper implements AgentTask {
         if (!isAtWork() || shared.stopping) {
             return Long.MAX_VALUE;
         }
+        if (joining != null && joining.markOffset < 0) {
+            // The broker counts the slaves already, so the next report yields the mark.
+            return reportedMs;
+        }
         long nextMs = evictions.sampleDueMs();
         if (sent == null && search.isWithLeader()) {
             if (isBelowMinimum() && shared.nowMs < startedMs + WriteAdmission.HOLD_MS) {

@@ -14,10 +14,8 @@ import org.apache.rocketmq.remoting.RemotingServer;
 
 /** Hands the role and the clients of a broker that stops gracefully over to the next master. */
 final class OrderlyStop {
-    /** Longer than the agent itself waits for a slave to have everything, and for a controller to answer. */
-    private static final long RESIGN_WITHIN_MS = 3_500;
-    /** Slaves that ask all the time need some milliseconds. */
-    private static final long TABLES_WITHIN_MS = 1_000;
+    /** Longer than the agent itself prepares, waits for a slave to have everything, and waits for a controller to answer. */
+    private static final long RESIGN_WITHIN_MS = 8_000;
 
     private OrderlyStop() {}
 
@@ -37,18 +35,14 @@ final class OrderlyStop {
                 status.state() == AgentState.MASTER && status.acking().size() > 1;
         try {
             if (hasSuccessor) {
-                forwarding.beginSwitchover();
-                // As in a switchover: writes that have begun are acknowledged, and the successor gets all progress.
-                permit.pause();
-                replica.handEverythingOver(TABLES_WITHIN_MS);
+                // The agent does not pause writes if it loses the role while it prepares.
+                replica.keepSends();
             }
+            agent.resign(RESIGN_WITHIN_MS);
         } finally {
-            try {
-                agent.resign(RESIGN_WITHIN_MS);
-            } finally {
-                virtualIp.letGo();
-                forwarding.beginStop();
-            }
+            permit.pause();
+            virtualIp.letGo();
+            forwarding.beginStop();
         }
         if (hasSuccessor) {
             routes.begin().join();

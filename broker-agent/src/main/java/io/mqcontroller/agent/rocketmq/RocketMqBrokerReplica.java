@@ -38,8 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
@@ -50,10 +50,11 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 
 /** Presents a RocketMQ broker to the agent as a {@link BrokerReplica}. */
 final class RocketMqBrokerReplica implements BrokerReplica {
-    private static final long LOOK_NANOS = 2_000_000;
-    /** A response needs the permit until it is in its socket. */
-    private static final long LAST_RESPONSES_NANOS = 10_000_000;
 
+    /** Bounds what a slow slave other than the successor adds to the pause. */
+    private static final long COMMIT_WITHIN_NANOS = 250_000_000;
+
+    private static final long COMMIT_POLL_NANOS = 200_000;
     private static final long COUNT_PERIOD_NANOS = 200_000_000;
 
     private final DefaultMessageStore store;
@@ -78,9 +79,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final Optional<BrokerRelease> release = Optional.of(new BrokerRelease(
             RocketMqRelease.running().toString(),
             RocketMqRelease.running().warning().orElse("")));
-
-    /** The agent's own pause at a stop follows the end of the permit, when nothing can be flushed any more. */
-    private volatile boolean handedOverToStop;
 
     /** The fields from here on belong to the agent's thread. */
     private MessageCount messages = new MessageCount();
@@ -234,6 +232,23 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
+    public CompletableFuture<Void> prepareHandOver(String successorAddress) {
+        return forwarding.prepare(successorAddress);
+    }
+
+    @Override
+    public void flushBeforePause() {
+        if (roles.leading() != null) {
+            flush();
+        }
+    }
+
+    @Override
+    public void onMasterKnown(String address) {
+        forwarding.onMasterKnown(address);
+    }
+
+    @Override
     public void keepSends() {
         forwarding.beginSwitchover();
     }
@@ -242,29 +257,22 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     public void awaitWritesEnd() {
         forwarding.admission().onDemotion();
         writes.awaitNoneOrThrow();
-        if (!handedOverToStop) {
-            services.flush();
-            replication.states().handOver();
+        flush();
+        // The last sends also wait for the other slaves and for this disk. They would fail if the permit ended first.
+        long beganNanos = System.nanoTime();
+        while (!isCommitted() && System.nanoTime() - beganNanos < COMMIT_WITHIN_NANOS) {
+            LockSupport.parkNanos(COMMIT_POLL_NANOS);
         }
     }
 
-    /**
-     * Waits until the slaves in sync have the commit log and the broker metadata, but no longer than {@code withinMs}. For a master
-     * that has paused its writes to stop.
-     */
-    void handEverythingOver(long withinMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs);
-        awaitWritesEnd();
-        handedOverToStop = true;
-        while (!slaves().stream().allMatch(this::lacksNothing) && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
-        LockSupport.parkNanos(LAST_RESPONSES_NANOS);
+    private boolean isCommitted() {
+        return (!storeConfig.isAllAckInSyncStateSet() || replication.committedOffset() >= end())
+                && (!store.isSyncDiskFlush() || store.getFlushedWhere() >= end());
     }
 
-    private boolean lacksNothing(SlaveProgress slave) {
-        return !replication.getSyncStateSet().contains(slave.brokerId())
-                || (slave.hasTables() && slave.ackOffset() >= end());
+    private void flush() {
+        services.flush();
+        replication.states().handOver();
     }
 
     @Override

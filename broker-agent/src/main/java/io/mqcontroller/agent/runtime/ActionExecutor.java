@@ -10,6 +10,8 @@ import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
@@ -38,6 +40,7 @@ final class ActionExecutor implements AgentAction.Executor {
     private final PortProbe portProbe = new PortProbe();
     private final RoleChangeCommand roleChange;
     private volatile long brokerId;
+    private CompletableFuture<Void> preparation = CompletableFuture.completedFuture(null);
 
     ActionExecutor(Parts parts, Consumer<AgentEvent> mailbox, Runnable whenStopped) {
         this.parts = parts;
@@ -108,6 +111,33 @@ final class ActionExecutor implements AgentAction.Executor {
     @Override
     public void fence(AgentAction.Fence action) {
         parts.permit().revoke();
+    }
+
+    @Override
+    public void prepare(AgentAction.Prepare action) {
+        try {
+            preparation = parts.replica().prepareHandOver(action.successorAddress());
+        } catch (RuntimeException e) {
+            preparation = CompletableFuture.failedFuture(e);
+        }
+        preparation
+                .thenRunAsync(parts.replica()::flushBeforePause, switches)
+                .whenComplete((done, failure) -> mailbox.accept(new AgentEvent.Prepared(
+                        action.number(),
+                        failure == null
+                                ? ""
+                                : Objects.requireNonNullElse(failure.getCause(), failure)
+                                        .toString())));
+    }
+
+    @Override
+    public void cancelPreparation(AgentAction.CancelPreparation action) {
+        preparation.cancel(false);
+    }
+
+    @Override
+    public void announceMaster(AgentAction.AnnounceMaster action) {
+        parts.replica().onMasterKnown(action.address());
     }
 
     @Override

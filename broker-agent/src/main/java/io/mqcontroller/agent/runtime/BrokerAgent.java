@@ -201,13 +201,15 @@ public final class BrokerAgent {
     }
 
     /**
-     * Fences the broker, gives the role back and waits until a controller has taken it, but no longer than
+     * Hands a master's role over, fences the broker, and waits until a controller has taken the role, but no longer than
      * {@code withinMs}. The broker goes on copying or serving reads; writes are over for this process.
      */
     public void resign(long withinMs) {
         tell(new AgentEvent.StopRequested());
         try {
             if (!stopped.await(withinMs, TimeUnit.MILLISECONDS)) {
+                // The master may still be preparing.
+                permit.pause();
                 listener.warn("the controllers did not take the role back within " + withinMs + " ms", null);
             }
         } catch (InterruptedException e) {

@@ -183,6 +183,8 @@ public final class ControllerCodec {
                 .setHandOver(HandOverReport.newBuilder()
                         .setOrder(heartbeat.handOver().order())
                         .setTo(heartbeat.handOver().to())
+                        .setSeeksSuccessor(heartbeat.handOver().seeksSuccessor())
+                        .setSuccessor(heartbeat.handOver().successor())
                         .setFailed(heartbeat.handOver().failed()))
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
@@ -319,8 +321,12 @@ public final class ControllerCodec {
     private static Optional<HandOverOrder> order(HeartbeatReply reply) {
         io.mqcontroller.proto.controller.HandOverOrder order = reply.getHandOver();
         return reply.hasHandOver()
-                ? Optional.of(
-                        new HandOverOrder(order.getOrder(), order.getTo(), order.getLimitMs(), order.getMaxLagBytes()))
+                ? Optional.of(new HandOverOrder(
+                        order.getOrder(),
+                        order.getTo(),
+                        order.getLimitMs(),
+                        order.getMaxLagBytes(),
+                        order.getPrepareMs()))
                 : Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -78,6 +79,29 @@ public interface BrokerReplica {
      */
     default void acknowledgeBy(SortedSet<Long> members, int recorded) {
         acknowledgeBy(members);
+    }
+
+    /**
+     * Begins to prepare a switchover or a graceful stop while this master still writes, for example by connecting to the successor.
+     * The master may keep its role after all.
+     *
+     * @return completes when the broker is ready; a failure rejects a switchover. The agent cancels it when it stops waiting
+     */
+    default CompletableFuture<Void> prepareHandOver(String successorAddress) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Stores and replicates what is buffered, after {@link #prepareHandOver}, so that little is left for {@link #awaitWritesEnd}. Writes
+     * continue until the successor {@linkplain SlaveProgress#hasTables has that state}. From the agent's switch thread; may block.
+     */
+    default void flushBeforePause() {
+        // A broker that buffers nothing.
+    }
+
+    /** Tells the address of a newly elected master, which may be this broker. Precedes the role switch, and also comes during a stop. */
+    default void onMasterKnown(String address) {
+        // A broker that forwards nothing.
     }
 
     /**

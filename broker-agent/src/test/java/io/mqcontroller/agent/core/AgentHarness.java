@@ -377,4 +377,10 @@ final class AgentHarness {
     AgentEvent writesEnded() {
         return new AgentEvent.WritesPaused(last(AgentAction.PauseWrites.class).number());
     }
+
+    /** The preparation that the last step asked for succeeds, and the broker reports. */
+    AgentHarness prepared() {
+        return on(new AgentEvent.Prepared(last(AgentAction.Prepare.class).number(), ""))
+                .tick();
+    }
 }

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.core;
 
 import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +28,7 @@ class DispatchTest {
                 new AgentEvent.IdentityNotStored("full"),
                 new AgentEvent.SwitchDone(99),
                 new AgentEvent.SwitchFailed(99, "disk"),
+                new AgentEvent.Prepared(99, ""),
                 new AgentEvent.WritesPaused(99),
                 new AgentEvent.PermitRevoked(99),
                 new AgentEvent.PeerAsked(1, 2, 5, 1, 2_000, AckRule.WEAKER),

@@ -2,6 +2,9 @@ package io.mqcontroller.agent.core;
 
 import static io.mqcontroller.agent.core.AgentHarness.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +19,7 @@ class HandOverTest {
     private AgentHarness ordered(HandOverOrder order, long ackOfTwo) {
         agent.slaves = List.of(slave(2, ackOfTwo), slave(3, 100));
         agent.tick();
-        return order(order);
+        return order(order).did(AgentAction.Prepare.class) ? agent.prepared() : agent;
     }
 
     private AgentHarness order(HandOverOrder order) {
@@ -60,6 +63,7 @@ class HandOverTest {
         assertEquals(5, heartbeat.roleEpoch());
         assertEquals(new HandOverReport(9, 2, ""), heartbeat.handOver());
         agent.push(view(2, 6, 9, 2));
+        assertTrue(agent.indexOf(AgentAction.AnnounceMaster.class) < agent.indexOf(AgentAction.BecomeSlave.class));
         assertTrue(agent.did(AgentAction.BecomeSlave.class));
         agent.done().is(AgentState.SLAVE);
     }
@@ -87,8 +91,8 @@ class HandOverTest {
         assertTrue(agent.did(AgentAction.ResumeWrites.class));
         failedWith("NOT_EQUAL");
         order(ORDER);
-        assertFalse(agent.did(AgentAction.PauseWrites.class), "an order is carried out once");
-        order(new HandOverOrder(10, 2, 300, 50));
+        assertFalse(agent.did(AgentAction.Prepare.class), "an order is carried out once");
+        order(new HandOverOrder(10, 2, 300, 50)).prepared();
         assertTrue(agent.did(AgentAction.PauseWrites.class));
     }
 
@@ -167,12 +171,15 @@ class HandOverTest {
     }
 
     @Test
-    void stopInTheMiddleIsAnOrdinaryEnd() {
+    void stopInTheMiddleKeepsTheTarget() {
         agent.master(1, 2, 3).lease(2_000);
         ordered(ORDER, 90);
         paused();
         agent.on(new AgentEvent.StopRequested());
-        agent.on(agent.writesEnded()).pass(10);
+        assertFalse(agent.did(AgentAction.ResumeWrites.class));
+        agent.slaves = List.of(slave(2, 100), slave(3, 100));
+        agent.pass(10);
+        assertEquals(2, reported().successor());
         ControllerRequest.Heartbeat heartbeat = agent.request(ControllerRequest.Heartbeat.class);
         assertTrue(heartbeat.resigns());
         assertEquals(0, heartbeat.handOver().to());
@@ -188,5 +195,77 @@ class HandOverTest {
         agent.promoted().is(AgentState.MASTER);
         assertTrue(agent.isWritable());
         assertFalse(agent.heartbeat().resigns());
+    }
+
+    private AgentHarness preparing(HandOverOrder order) {
+        agent.grantsMs = 2_000;
+        agent.master(1, 2, 3).lease(2_000);
+        return order(order);
+    }
+
+    private void rejectedWithoutAPause(String reason) {
+        assertFalse(agent.did(AgentAction.PauseWrites.class));
+        assertTrue(agent.did(AgentAction.CancelPreparation.class));
+        failedWith(reason);
+    }
+
+    @Test
+    void writesContinueDuringThePreparationAndTheLimitCountsFromThePause() {
+        preparing(new HandOverOrder(9, 2, 300, 50, 8_000));
+        assertEquals(new AgentAction.Prepare(9, "b2:10911"), agent.last(AgentAction.Prepare.class));
+        assertFalse(agent.did(AgentAction.PauseWrites.class));
+        assertFalse(agent.on(new AgentEvent.Prepared(8, "")).pass(7_000).did(AgentAction.PauseWrites.class));
+        assertTrue(agent.on(new AgentEvent.Prepared(9, "")).tick().did(AgentAction.PauseWrites.class));
+        assertFalse(agent.pass(299).did(AgentAction.ResumeWrites.class));
+        assertTrue(agent.pass(1).did(AgentAction.ResumeWrites.class));
+    }
+
+    @Test
+    void failedPreparationRejectsTheSwitchoverWithItsReason() {
+        preparing(ORDER).on(new AgentEvent.Prepared(9, "connection refused"));
+        rejectedWithoutAPause("NOT_PREPARED");
+        assertTrue(reported().failed().endsWith("connection refused"));
+    }
+
+    @Test
+    void slowPreparationIsRejectedBeforeAnOlderLeaderGivesUp() {
+        preparing(ORDER).pass(4_000);
+        rejectedWithoutAPause("NOT_PREPARED");
+        assertFalse(agent.on(new AgentEvent.Prepared(9, "")).tick().did(AgentAction.PauseWrites.class));
+    }
+
+    @Test
+    void writesDoNotPauseForATargetThatLacksTheMetadata() {
+        preparing(ORDER).slaves = List.of(new SlaveProgress(2, true, 100, false, false, -1), slave(3, 100));
+        agent.prepared().pass(4_000);
+        rejectedWithoutAPause("NOT_PREPARED");
+    }
+
+    @Test
+    void targetThatFellBehindDuringThePreparationCatchesUpBeforeThePause() {
+        preparing(ORDER).maxOffset = 200;
+        assertFalse(agent.prepared().did(AgentAction.PauseWrites.class));
+        agent.slaves = List.of(slave(2, 190), slave(3, 190));
+        assertTrue(agent.pass(10).did(AgentAction.PauseWrites.class));
+    }
+
+    @Test
+    void lossOfTheTargetEndsThePreparation() {
+        preparing(ORDER).slaves = List.of(gone(2), slave(3, 100));
+        agent.tick();
+        rejectedWithoutAPause("NOT_CONNECTED");
+    }
+
+    @Test
+    void writesDoNotPauseWithoutALeader() {
+        preparing(ORDER).on(new AgentEvent.ConnectionLost(agent.connection, "gone"));
+        assertFalse(agent.on(new AgentEvent.Prepared(9, "")).pass(4_000).did(AgentAction.PauseWrites.class));
+        assertTrue(agent.did(AgentAction.CancelPreparation.class));
+    }
+
+    @Test
+    void stopShortensThePreparationOfASwitchover() {
+        preparing(ORDER).on(new AgentEvent.StopRequested());
+        assertTrue(agent.pass(3_000).did(AgentAction.PauseWrites.class));
     }
 }

@@ -225,6 +225,15 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
                         .invariants()
                         .onPromotionFailed(broker, broker.life(), heartbeat.roleEpoch(), simulation.virtualMs());
             }
+            if (heartbeat.handOver().successor() != 0) {
+                simulation.count(Counter.SUCCESSORS_NAMED);
+                simulation
+                        .invariants()
+                        .onSuccessorNamed(
+                                broker,
+                                heartbeat.roleEpoch(),
+                                heartbeat.handOver().successor());
+            }
             if (heartbeat.handOver().to() != 0) {
                 long to = heartbeat.handOver().to();
                 simulation.invariants().onHandedOver(broker, heartbeat.roleEpoch(), to);
@@ -315,6 +324,29 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     public void fence(AgentAction.Fence action) {
         permitUntilMs = LONG_AGO;
         simulation.count(Counter.FENCED);
+    }
+
+    /** Under random faults some preparations fail, and some outlast every limit. A cancelled one still responds. */
+    @Override
+    public void prepare(AgentAction.Prepare action) {
+        boolean troubled = !simulation.isHealed()
+                && simulation.plan().switchOverEveryMs() + simulation.plan().stopEveryMs() > 0
+                && broker.chance.permille(200);
+        String failure = troubled && broker.chance.permille(500) ? "by the plan" : "";
+        broker.after(broker.chance.between(100, troubled && failure.isEmpty() ? 10_000_000 : 100_000), () -> {
+            simulation.count(Counter.PREPARED);
+            step(new AgentEvent.Prepared(action.number(), failure));
+        });
+    }
+
+    @Override
+    public void cancelPreparation(AgentAction.CancelPreparation action) {
+        simulation.count(Counter.PREPARATIONS_CANCELLED);
+    }
+
+    @Override
+    public void announceMaster(AgentAction.AnnounceMaster action) {
+        // Simulated brokers do not forward.
     }
 
     /** A write that has looked before may come a little later. */

@@ -122,12 +122,21 @@ final class FaultInjector {
 
     private void stop(SimBroker broker) {
         if (broker.isRunning() && !broker.isPaused()) {
+            int life = broker.life();
             broker.stop();
-            simulation.time().after(4_000_000 + lastingUs(), () -> {
-                if (!ended) {
-                    broker.start();
-                }
-            });
+            simulation.time().after(4_000_000 + lastingUs(), () -> startWhenStopped(broker, life));
+        }
+    }
+
+    /** A slow preparation prolongs a stop. */
+    private void startWhenStopped(SimBroker broker, int life) {
+        if (ended) {
+            return;
+        }
+        if (broker.isRunning() && broker.life() == life) {
+            simulation.time().after(500_000, () -> startWhenStopped(broker, life));
+        } else {
+            broker.start();
         }
     }
 

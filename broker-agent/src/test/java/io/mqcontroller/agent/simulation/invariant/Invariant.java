@@ -56,6 +56,9 @@ public interface Invariant {
     /** The master under this epoch says that it has stopped, and that this replica is to be elected. */
     default void onHandedOver(Broker broker, int masterEpoch, long to) {}
 
+    /** A stopping master has told the leader that this replica has everything. */
+    default void onSuccessorNamed(Broker broker, int masterEpoch, long successor) {}
+
     /** The agent, in this life of its process, gives this epoch back without having been master under it. */
     default void onPromotionFailed(Broker broker, int life, int masterEpoch, long nowMs) {}
 

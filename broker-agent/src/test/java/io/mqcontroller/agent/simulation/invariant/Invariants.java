@@ -123,6 +123,10 @@ public final class Invariants {
         each(rule -> rule.onLease(broker, sentUs, grantedMs, untilUs));
     }
 
+    public void onSuccessorNamed(Broker broker, int masterEpoch, long successor) {
+        each(rule -> rule.onSuccessorNamed(broker, masterEpoch, successor));
+    }
+
     public void onHandedOver(Broker broker, int masterEpoch, long to) {
         each(rule -> rule.onHandedOver(broker, masterEpoch, to));
     }

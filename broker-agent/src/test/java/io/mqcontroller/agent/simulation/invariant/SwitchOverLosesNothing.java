@@ -27,7 +27,8 @@ public final class SwitchOverLosesNothing implements Invariant {
         }
     }
 
-    private record HandedOver(Broker from, long to) {}
+    /** @param stops the master cannot take the role back, so only its successor is sure to have everything */
+    private record HandedOver(Broker from, long to, boolean stops) {}
 
     private record Lost(int from, int until) {}
 
@@ -49,7 +50,12 @@ public final class SwitchOverLosesNothing implements Invariant {
 
     @Override
     public void onHandedOver(Broker broker, int masterEpoch, long to) {
-        handedOver.putIfAbsent(new Office(broker.group(), masterEpoch), new HandedOver(broker, to));
+        handedOver.putIfAbsent(new Office(broker.group(), masterEpoch), new HandedOver(broker, to, false));
+    }
+
+    @Override
+    public void onSuccessorNamed(Broker broker, int masterEpoch, long successor) {
+        handedOver.putIfAbsent(new Office(broker.group(), masterEpoch), new HandedOver(broker, successor, true));
     }
 
     /** A machine that has lost the end of its log has lost it for every election; also what its master acknowledges a moment later. */
@@ -76,7 +82,7 @@ public final class SwitchOverLosesNothing implements Invariant {
         Office office = new Office(after.key(), before.get().masterEpoch());
         HandedOver last = handedOver.remove(office);
         long winner = after.master().get().value();
-        if (last != null && (winner == last.to || reason == ElectionReason.MASTER_RESIGNED)) {
+        if (last != null && (winner == last.to || (!last.stops && reason == ElectionReason.MASTER_RESIGNED))) {
             brokers.stream()
                     .filter(broker -> broker.group().equals(after.key()) && broker.brokerId() == winner)
                     .forEach(broker -> check(office, last, broker));

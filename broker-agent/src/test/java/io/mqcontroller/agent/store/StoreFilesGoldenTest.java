@@ -50,9 +50,10 @@ class StoreFilesGoldenTest {
         facts.assertCompatible("deletion-files");
     }
 
-    @Test
-    void releasedDeletionsAreRead(@TempDir Path directory) throws IOException {
-        new ReleasedFiles("0.4.0").unpackBrokers(directory, "b1/deletions");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void releasedDeletionsAreRead(String release, @TempDir Path directory) throws IOException {
+        new ReleasedFiles(release).unpackBrokers(directory, "b1/deletions");
         assertEquals(
                 List.of(new DeletionJournal.Block(132_280, List.of()), new DeletionJournal.Block(99_190, List.of())),
                 new DeletionJournal(directory.resolve("b1")).read());
@@ -70,7 +71,7 @@ class StoreFilesGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
     void releasedStoresNeedNoRepair(String release, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "");
         for (String broker : List.of("b1", "b2")) {

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the messages and journals by which broker metadata is replicated. */
 @NullMarked
@@ -79,9 +81,10 @@ class TableFormatsGoldenTest {
         facts.assertCompatible("table-journal");
     }
 
-    @Test
-    void releasedJournalsAreRead(@TempDir Path directory) throws IOException {
-        new ReleasedFiles("0.4.0").unpackBrokers(directory, "b1/config/");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void releasedJournalsAreRead(String release, @TempDir Path directory) throws IOException {
+        new ReleasedFiles(release).unpackBrokers(directory, "b1/config/");
         assertTrue(new TableJournal(directory.resolve("b1/config/topics.journal"))
                 .read()
                 .containsKey("T1"));

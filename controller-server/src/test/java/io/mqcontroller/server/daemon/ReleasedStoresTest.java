@@ -13,6 +13,7 @@ import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.ClusterMetadata;
+import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Truncation;
 import io.mqcontroller.mqctl.snapshot.ClusterSnapshot;
@@ -43,6 +44,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,8 +55,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedStoresTest {
     private static final List<String> CONTROLLERS = List.of("n1", "n2", "n3");
 
+    /** Controller stores of 0.5.0 with format 8 in their snapshots, and in the records behind them. */
+    private static final String LIFECYCLES = "0.5.0-lifecycles";
+
     static Stream<ReleasedFiles> releases() {
-        return Stream.of("0.1.0", "0.2.0", "0.3.0", "0.4.0").map(ReleasedFiles::new);
+        return Stream.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", LIFECYCLES)
+                .map(ReleasedFiles::new);
     }
 
     @ParameterizedTest
@@ -73,9 +79,34 @@ class ReleasedStoresTest {
         }
     }
 
+    @Test
+    void lifecyclesAreReadFromSnapshotsAndRecords(@TempDir Path directory) throws Exception {
+        ReleasedFiles files = new ReleasedFiles(LIFECYCLES);
+        files.unpackControllers(directory);
+        Path snapshot = Files.write(directory.resolve("state.snapshot"), files.read("state.snapshot"));
+        ClusterMetadata saved = ClusterSnapshot.read(snapshot).state().metadata();
+
+        assertEquals("retiring retired adding", phases(saved));
+        for (String id : CONTROLLERS) {
+            ControllerConfig config = configOf(directory, id);
+            assertEquals(
+                    "serving retired serving",
+                    phases(StoreImage.read(config).base().metadata()),
+                    id);
+            assertEquals(saved.lifecycles(), replayWholeLog(config).lifecycles(), id);
+        }
+    }
+
+    private static String phases(ClusterMetadata metadata) {
+        return Stream.of("a", "old", "new")
+                .map(name ->
+                        metadata.lifecycleOf(new GroupKey("c", name)).phase().code())
+                .collect(Collectors.joining(" "));
+    }
+
     /** Earlier releases saved no history. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
     void theHistoryIsRestored(String release, @TempDir Path directory) throws Exception {
         new ReleasedFiles(release).unpackControllers(directory);
         List<String> facts = new ArrayList<>();

@@ -45,7 +45,8 @@ class ReleasedStoresIT {
         return Stream.of(
                 Arguments.of("0.2.0", List.of(100, 100, 100, 100)),
                 Arguments.of("0.3.0", List.of(100, 100, 100, 100)),
-                Arguments.of("0.4.0", List.of(100, 96, 100, 101)));
+                Arguments.of("0.4.0", List.of(100, 96, 100, 101)),
+                Arguments.of("0.5.0", List.of(97, 100, 100, 100)));
     }
 
     @ParameterizedTest

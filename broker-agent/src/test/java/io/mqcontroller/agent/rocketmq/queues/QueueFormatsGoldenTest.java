@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the messages and the checkpoint file by which consume queues are compared. */
 @NullMarked
@@ -60,9 +60,14 @@ class QueueFormatsGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b1/queueCheckpoint", "b2/queueCheckpoint"})
-    void releasedCheckpointsAreRead(String file, @TempDir Path directory) throws IOException {
-        new ReleasedFiles("0.4.0").unpackBrokers(directory, file);
+    @CsvSource({
+        "0.4.0, b1/queueCheckpoint",
+        "0.4.0, b2/queueCheckpoint",
+        "0.5.0, b1/queueCheckpoint",
+        "0.5.0, b2/queueCheckpoint"
+    })
+    void releasedCheckpointsAreRead(String release, String file, @TempDir Path directory) throws IOException {
+        new ReleasedFiles(release).unpackBrokers(directory, file);
         QueueCheckpoint checkpoint =
                 QueueCheckpoint.read(directory.resolve(file)).orElseThrow();
         assertEquals(148_570, checkpoint.closedAt());

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 
 /** Reads a fixture file, in which a line {@code == NAME} begins a section and a line {@code # TEXT} is a comment. */
 public record Fixture(Map<String, String> sections) {
-    public static Fixture read(String file) {
+    /** The inputs that the next release records. Each earlier release has its own copy. */
+    public static final Path CURRENT = Path.of("src/test/resources/json-views");
+
+    public static Fixture read(Path file) {
         Map<String, String> sections = new LinkedHashMap<>();
         Stream.of(textOf(file).split("(?m)^== ")).skip(1).forEach(section -> {
             String[] nameAndText = (section + "\n").split("\n", 2);
@@ -25,9 +28,9 @@ public record Fixture(Map<String, String> sections) {
     }
 
     /** The file's text without its comments. */
-    static String textOf(String file) {
+    static String textOf(Path file) {
         try {
-            return Files.readAllLines(Path.of("src/test/resources/json-views", file)).stream()
+            return Files.readAllLines(file).stream()
                     .filter(line -> !line.startsWith("#"))
                     .collect(Collectors.joining("\n"));
         } catch (IOException e) {

@@ -13,6 +13,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -21,13 +22,14 @@ import java.util.stream.Stream;
 final class FixtureBroker implements AutoCloseable {
     private static final int READ_BYTES = 8192;
 
-    private final Fixture bodies = Fixture.read("brokers.txt");
+    private final Fixture bodies;
     private final LoopbackServer server;
     private final String name;
     private final Placeholders placeholders;
     private volatile List<String> variants = List.of();
 
-    FixtureBroker(String name, Placeholders placeholders) throws IOException {
+    FixtureBroker(Path inputs, String name, Placeholders placeholders) throws IOException {
+        bodies = Fixture.read(inputs.resolve("brokers.txt"));
         this.name = name;
         this.placeholders = placeholders;
         server = new LoopbackServer(this::serve);

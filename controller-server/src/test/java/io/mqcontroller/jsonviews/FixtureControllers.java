@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,12 +19,13 @@ import java.util.zip.CRC32C;
 
 /** Serves {@code replies.txt} as the controllers n0 and n1. A third controller, n2, closes every connection. */
 final class FixtureControllers implements AutoCloseable {
-    private final Fixture replies = Fixture.read("replies.txt");
+    private final Fixture replies;
     private final Placeholders placeholders;
     private final List<LoopbackServer> controllers;
     private volatile List<String> variants = List.of();
 
-    FixtureControllers(Placeholders placeholders) throws IOException {
+    FixtureControllers(Path inputs, Placeholders placeholders) throws IOException {
+        replies = Fixture.read(inputs.resolve("replies.txt"));
         this.placeholders = placeholders;
         controllers = List.of(
                 new LoopbackServer(socket -> serve("n0", socket)),

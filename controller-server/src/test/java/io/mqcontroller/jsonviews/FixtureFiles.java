@@ -28,9 +28,9 @@ final class FixtureFiles {
 
     private FixtureFiles() {}
 
-    static void writeTo(Path directory, Placeholders placeholders) throws IOException {
+    static void writeTo(Path directory, Path inputs, Placeholders placeholders) throws IOException {
         for (Map.Entry<String, String> file :
-                Fixture.read("files.txt").sections().entrySet()) {
+                Fixture.read(inputs.resolve("files.txt")).sections().entrySet()) {
             Path path = directory.resolve(file.getKey());
             Files.createDirectories(path.getParent());
             Files.writeString(path, placeholders.expand(file.getValue()) + "\n");
@@ -39,8 +39,10 @@ final class FixtureFiles {
         String snapshot =
                 Files.readString(GOLDEN.resolve("cluster-snapshot-v1.hex")).strip();
         Files.write(directory.resolve("old.snapshot"), HexFormat.of().parseHex(snapshot));
+        Fixture records = Fixture.read(inputs.resolve("records.txt"));
         // The two logs diverge at entry 3, and n1 is recovering.
         writeStore(
+                records,
                 directory,
                 "n0",
                 new HardState(6, Optional.of(new NodeId("n2")), 4),
@@ -49,12 +51,12 @@ final class FixtureFiles {
                 "second",
                 "",
                 "third");
-        writeStore(directory, "n1", new HardState(6, Optional.empty(), 4, 1), "", "first", "", "second");
+        writeStore(records, directory, "n1", new HardState(6, Optional.empty(), 4, 1), "", "first", "", "second");
     }
 
     /** Each of the {@code batches} names a section of {@code records.txt}, or is empty for a leader's first entry. */
-    private static void writeStore(Path directory, String id, HardState state, String... batches) throws IOException {
-        Fixture records = Fixture.read("records.txt");
+    private static void writeStore(Fixture records, Path directory, String id, HardState state, String... batches)
+            throws IOException {
         List<Entry> entries = new ArrayList<>();
         long chain = Entry.CHAIN_START;
         for (String batch : batches) {

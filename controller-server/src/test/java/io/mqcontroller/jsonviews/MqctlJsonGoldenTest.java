@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,43 +23,43 @@ class MqctlJsonGoldenTest {
     /** Only the live screen of {@code watch} has this kind. */
     private static final Set<String> WITHOUT_JSON = Set.of("Problems");
 
-    private static final JsonFacts FACTS = new JsonFacts();
-    private static final Set<String> PRINTED_KINDS = new TreeSet<>();
-
-    @BeforeAll
-    static void runAllCases(@TempDir Path directory) throws IOException {
+    /** Returns the kinds of the printed reports. */
+    private static Set<String> runAllCases(Path inputs, Path directory, JsonFacts facts) throws IOException {
         Placeholders placeholders = new Placeholders();
         placeholders.define("$DIR", directory);
-        FixtureFiles.writeTo(directory, placeholders);
-        try (FixtureControllers controllers = new FixtureControllers(placeholders);
-                FixtureBroker a = new FixtureBroker("a", placeholders);
-                FixtureBroker b = new FixtureBroker("b", placeholders)) {
-            MqctlViews mqctl = new MqctlViews(FACTS, directory, placeholders);
-            for (ViewCase source : ViewCase.read("mqctl-cases.txt")) {
+        FixtureFiles.writeTo(directory, inputs, placeholders);
+        try (FixtureControllers controllers = new FixtureControllers(inputs, placeholders);
+                FixtureBroker a = new FixtureBroker(inputs, "a", placeholders);
+                FixtureBroker b = new FixtureBroker(inputs, "b", placeholders)) {
+            MqctlViews mqctl = new MqctlViews(facts, directory, placeholders);
+            for (ViewCase source : ViewCase.read(inputs.resolve("mqctl-cases.txt"))) {
                 controllers.select(source.variants());
                 a.select(source.variants());
                 b.select(source.variants());
                 mqctl.run(source, source.words());
             }
-            PRINTED_KINDS.addAll(mqctl.kinds());
+            return mqctl.kinds();
         }
     }
 
     @Test
-    void everyRecordedFieldKeepsItsValue() {
-        GoldenFiles.assertCompatible("json-mqctl", FACTS.all());
+    void everyRecordedFieldKeepsItsValue(@TempDir Path directory) throws Exception {
+        GoldenFiles.assertCompatible("json-mqctl", Fixture.CURRENT, inputs -> {
+            JsonFacts facts = new JsonFacts();
+            runAllCases(inputs, Files.createTempDirectory(directory, "run"), facts);
+            return facts.all();
+        });
     }
 
     @Test
-    void everyKindOfReportHasACase() throws IOException {
+    void everyKindOfReportHasACase(@TempDir Path directory) throws IOException {
+        Set<String> printed = runAllCases(Fixture.CURRENT, directory, new JsonFacts());
         Set<String> kinds = kindsInSources();
         kinds.removeAll(WITHOUT_JSON);
 
-        assertEquals(Set.of(), without(kinds, PRINTED_KINDS), "add a case to mqctl-cases.txt for each of these kinds");
+        assertEquals(Set.of(), without(kinds, printed), "add a case to mqctl-cases.txt for each of these kinds");
         assertEquals(
-                Set.of(),
-                without(PRINTED_KINDS, kinds),
-                "WITHOUT_JSON lists these kinds, or the pattern KIND misses them");
+                Set.of(), without(printed, kinds), "WITHOUT_JSON lists these kinds, or the pattern KIND misses them");
     }
 
     private static Set<String> without(Set<String> all, Set<String> removed) {

@@ -1,5 +1,6 @@
 package io.mqcontroller.jsonviews;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public record ViewCase(String label, List<String> variants, List<String> words, 
     private static final Pattern CASE = Pattern.compile("\\$ ((?:\\[(.+?)] )?(.+))");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 
-    public static List<ViewCase> read(String file) {
+    public static List<ViewCase> read(Path file) {
         List<ViewCase> cases = new ArrayList<>();
         for (String paragraph : Fixture.textOf(file).split("\n\n")) {
             List<List<String>> rules = new ArrayList<>();

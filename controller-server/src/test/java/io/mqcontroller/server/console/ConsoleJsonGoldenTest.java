@@ -3,6 +3,7 @@ package io.mqcontroller.server.console;
 import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.jsonviews.Fixture;
 import io.mqcontroller.jsonviews.HttpViews;
 import io.mqcontroller.jsonviews.JsonFacts;
 import io.mqcontroller.jsonviews.ViewCase;
@@ -11,6 +12,7 @@ import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.EventLoops;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,36 +26,44 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class ConsoleJsonGoldenTest {
     /** The hash of "correct-horse", with one iteration to save time. */
-    private static final Path PASSWORD = Path.of("src/test/resources/json-views/console-password");
-
-    private final JsonFacts facts = new JsonFacts();
-    private final HttpViews http = new HttpViews(facts);
+    private static final String PASSWORD = "console-password";
 
     @Test
     void everyRecordedFieldKeepsItsValue() throws Exception {
+        GoldenFiles.assertCompatible("json-console", Fixture.CURRENT, this::factsFrom);
+    }
+
+    private Collection<String> factsFrom(Path inputs) throws Exception {
+        JsonFacts facts = new JsonFacts();
+        HttpViews http = new HttpViews(facts);
         try (EventLoops loops = EventLoops.start("console-json", 1);
                 FixtureConsole follower = new FixtureConsole(
-                        loops, Optional.of(new NodeId("n1")), Optional.of(PasswordHash.read(PASSWORD)));
-                FixtureConsole leader = new FixtureConsole(loops, Optional.of(new NodeId("n0")), Optional.empty());
-                FixtureConsole leaderless = new FixtureConsole(loops, Optional.empty(), Optional.empty())) {
-            Map<String, String> events = eventsWhileAdvancing(follower);
-            for (ViewCase source : ViewCase.read("console-cases.txt")) {
+                        inputs,
+                        loops,
+                        Optional.of(new NodeId("n1")),
+                        Optional.of(PasswordHash.read(inputs.resolve(PASSWORD))));
+                FixtureConsole leader =
+                        new FixtureConsole(inputs, loops, Optional.of(new NodeId("n0")), Optional.empty());
+                FixtureConsole leaderless = new FixtureConsole(inputs, loops, Optional.empty(), Optional.empty())) {
+            Map<String, String> events = eventsWhileAdvancing(http, follower);
+            for (ViewCase source : ViewCase.read(inputs.resolve("console-cases.txt"))) {
                 if (source.words().get(0).equals("EVENT")) {
                     facts.addDocument(
                             source,
                             source.label(),
                             Objects.requireNonNull(events.get(source.words().get(1))));
                 } else if (source.variants().contains("leader")) {
-                    request(source, leader);
+                    request(http, source, leader);
                 } else {
-                    request(source, source.variants().contains("leaderless") ? leaderless : follower);
+                    request(http, source, source.variants().contains("leaderless") ? leaderless : follower);
                 }
             }
         }
-        GoldenFiles.assertCompatible("json-console", facts.all());
+        return facts.all();
     }
 
-    private void request(ViewCase source, FixtureConsole console) throws IOException, InterruptedException {
+    private void request(HttpViews http, ViewCase source, FixtureConsole console)
+            throws IOException, InterruptedException {
         console.service().next =
                 replyTo(source).map(CompletableFuture::completedFuture).orElse(null);
         http.run(source, console.port());
@@ -72,7 +82,8 @@ class ConsoleJsonGoldenTest {
     }
 
     /** Returns the data of one event of each name. Each step waits for the previous one, so that timing changes no event. */
-    private Map<String, String> eventsWhileAdvancing(FixtureConsole console) throws IOException, InterruptedException {
+    private Map<String, String> eventsWhileAdvancing(HttpViews http, FixtureConsole console)
+            throws IOException, InterruptedException {
         Map<String, String> events = new HashMap<>();
         http.get(console.port(), "/api/v1/state");
         try (EventStream stream = new EventStream(console.port(), "unknown", "")) {

@@ -32,6 +32,7 @@ import io.mqcontroller.server.messages.BrokersAnswers;
 import io.mqcontroller.server.messages.EventAnswers;
 import io.mqcontroller.server.remoting.FakeControllerService;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class FixtureConsole implements AutoCloseable {
-    private static final Fixture REPLIES = Fixture.read("replies.txt");
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
@@ -60,15 +60,22 @@ final class FixtureConsole implements AutoCloseable {
     private final EventHistory history = new EventHistory(100, () -> 1_700_000_023_023L);
     private final AtomicLong heardMs = new AtomicLong();
     private final Optional<NodeId> leader;
+    private final Path inputs;
+    private final Fixture replies;
     private final boolean leading;
     private final Console console;
     private final HttpServer server;
-    private volatile Stage stage = stageAfter(ReplicatedState.EMPTY, "first", "brokers healthy");
-    private volatile Stage observed = stage;
+    private volatile Stage stage;
+    private volatile Stage observed;
 
     private record Stage(ReplicatedState state, BrokersReport brokers) {}
 
-    FixtureConsole(EventLoops loops, Optional<NodeId> leader, Optional<PasswordHash> password) throws IOException {
+    FixtureConsole(Path inputs, EventLoops loops, Optional<NodeId> leader, Optional<PasswordHash> password)
+            throws IOException {
+        this.inputs = inputs;
+        replies = Fixture.read(inputs.resolve("replies.txt"));
+        stage = stageAfter(ReplicatedState.EMPTY, "first", "brokers healthy");
+        observed = stage;
         this.leader = leader;
         leading = leader.equals(Optional.of(N0));
         ConsoleSources sources = new ConsoleSources(
@@ -90,12 +97,12 @@ final class FixtureConsole implements AutoCloseable {
         server = HttpServer.start("127.0.0.1", 0, loops, site);
     }
 
-    private static OperatorReply reply(String name) {
-        return REPLIES.parse(name, ServerFrame.newBuilder()).getOperator();
+    private OperatorReply reply(String name) {
+        return replies.parse(name, ServerFrame.newBuilder()).getOperator();
     }
 
-    private static Stage stageAfter(ReplicatedState before, String records, String brokers) {
-        RecordBatch batch = Fixture.read("records.txt")
+    private Stage stageAfter(ReplicatedState before, String records, String brokers) {
+        RecordBatch batch = Fixture.read(inputs.resolve("records.txt"))
                 .parse(records, RecordBatch.newBuilder())
                 .build();
         return new Stage(

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -36,11 +37,16 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NullMarked
 class LeaderJsonGoldenTest {
-    private final JsonFacts facts = new JsonFacts();
-    private final HttpViews http = new HttpViews(facts);
-
     @Test
     void everyRecordedFieldKeepsItsValue(@TempDir Path directory) throws Exception {
+        GoldenFiles.assertCompatible(
+                "json-leader",
+                Fixture.CURRENT,
+                inputs -> factsFrom(inputs, Files.createTempDirectory(directory, "run")));
+    }
+
+    private static Collection<String> factsFrom(Path inputs, Path directory) throws Exception {
+        JsonFacts facts = new JsonFacts();
         Path users = Files.writeString(directory.resolve("users"), "rita reader a-secret-of-the-reader\n");
         Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-------"));
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -50,23 +56,23 @@ class LeaderJsonGoldenTest {
             int httpPort = daemons.httpPorts.get(0);
             try (AgentClient agents = AgentClient.greet(loops, port)) {
                 awaitStatus(agents, NodeStatusReply::getReady);
-                sendRequests(agents);
+                sendRequests(inputs, agents);
                 // The summary of problems is refreshed periodically.
                 awaitStatus(agents, status -> status.getProblems().getWorstList().stream()
                         .anyMatch(problem -> problem.getCode().equals("MESSAGES_LOST")));
                 Placeholders placeholders = new Placeholders();
                 placeholders.define("$N0", "127.0.0.1:" + port);
                 placeholders.define("$HTTP", "127.0.0.1:" + httpPort);
-                runCases(new MqctlViews(facts, directory, placeholders), httpPort);
+                runCases(inputs, new MqctlViews(facts, directory, placeholders), new HttpViews(facts), httpPort);
             }
         } finally {
             loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
-        GoldenFiles.assertCompatible("json-leader", facts.all());
+        return facts.all();
     }
 
-    private static void sendRequests(AgentClient agents) throws IOException {
-        Fixture requests = Fixture.read("agents.txt");
+    private static void sendRequests(Path inputs, AgentClient agents) throws IOException {
+        Fixture requests = Fixture.read(inputs.resolve("agents.txt"));
         for (String name : requests.sections().keySet()) {
             Status status =
                     agents.call(requests.parse(name, ClientFrame.newBuilder())).getStatus();
@@ -74,8 +80,9 @@ class LeaderJsonGoldenTest {
         }
     }
 
-    private void runCases(MqctlViews mqctl, int httpPort) throws IOException, InterruptedException {
-        for (ViewCase source : ViewCase.read("leader-cases.txt")) {
+    private static void runCases(Path inputs, MqctlViews mqctl, HttpViews http, int httpPort)
+            throws IOException, InterruptedException {
+        for (ViewCase source : ViewCase.read(inputs.resolve("leader-cases.txt"))) {
             List<String> words = source.words();
             if (words.get(0).equals("mqctl")) {
                 mqctl.run(source, words.subList(1, words.size()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +16,7 @@ class GoldenFilesTest {
     private final GoldenFiles files;
 
     GoldenFilesTest(@TempDir Path directory) {
-        files = new GoldenFiles(directory);
+        files = new GoldenFiles(directory, List.of("1.0.0/codes.txt exit 0"));
     }
 
     @BeforeEach
@@ -49,6 +50,29 @@ class GoldenFilesTest {
     @Test
     void anInterfaceWithoutARecordFails() {
         assertFails("no release has recorded options", "options", "--help");
+    }
+
+    @Test
+    void anAcceptedBreakCoversOneFactOfOneRelease() throws IOException {
+        files.record("1.0.0", "codes", List.of("exit 0", "done"));
+
+        files.check("codes", List.of("exit 4", "done"));
+        assertFails("done", "codes", "exit 4");
+        assertFails("this is no break", "codes", "exit 0", "done");
+        files.record("2.0.0", "codes", List.of("exit 0"));
+        assertFails("2.0.0", "codes", "exit 4", "done");
+    }
+
+    @Test
+    void eachReleaseIsCheckedWithItsOwnInputs(@TempDir Path inputs) throws Exception {
+        GoldenFiles.Run echo = directory -> Files.readAllLines(directory.resolve("case"));
+        Files.writeString(inputs.resolve("case"), "old");
+        files.record("1.0.0", "views", inputs, echo);
+        Files.writeString(inputs.resolve("case"), "new");
+        files.record("2.0.0", "views", inputs, echo);
+
+        files.check("views", inputs, echo);
+        assertThrows(AssertionError.class, () -> files.check("views", inputs, directory -> List.of("new")));
     }
 
     private void assertFails(String expected, String name, String... facts) {

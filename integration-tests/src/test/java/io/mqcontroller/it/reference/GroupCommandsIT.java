@@ -85,24 +85,24 @@ class GroupCommandsIT {
     @Order(1)
     void settingsThatClientsWouldNoticeAreObstacles() {
         String master = cluster.servers().master().address();
-        String change = "updateBrokerConfig -k enablePropertyFilter -b " + master + " -v ";
+        String change = "updateBrokerConfig -k disableConsumeIfConsumerReadSlowly -b " + master + " -v ";
         assertHas(mqadmin(change + true), "success");
 
         old.await(
                 "the agent has reported the change",
                 30,
                 () -> cluster.mqctl("group", "describe", "new"),
-                report -> report.contains("enablePropertyFilter is"));
+                report -> report.contains("disableConsumeIfConsumerReadSlowly is"));
         assertHas(
                 group(4, "add new --dry-run"),
-                "enablePropertyFilter is \"false\" in \\w+/old, and \"true\" in",
+                "disableConsumeIfConsumerReadSlowly is \"false\" in \\w+/old, and \"true\" in",
                 "\"false\" on replica");
-        assertFalse(group(4, "add new --dry-run --accept-settings=enablePropertyFilter")
-                .contains("enablePropertyFilter"));
+        assertFalse(group(4, "add new --dry-run --accept-settings=disableConsumeIfConsumerReadSlowly")
+                .contains("disableConsumeIfConsumerReadSlowly"));
 
         assertHas(mqadmin(change + false), "success");
         old.await("the replicas agree again", 30, () -> !cluster.mqctl("group", "describe", "new")
-                .contains("enablePropertyFilter"));
+                .contains("disableConsumeIfConsumerReadSlowly"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -87,6 +88,37 @@ public record ClientSettings(Map<String, String> changed) {
             transactionCheckMax=15
             transactionTimeOut=6000
             """);
+
+    /** Limits that take nothing from clients when they rise. */
+    private static final Set<String> LIMITS = Set.of(
+            "fileReservedTime",
+            "maxLiteSubscriptionCount",
+            "maxLmqConsumeQueueNum",
+            "maxMessageSize",
+            "maxTopicLength",
+            "timerCongestNumEachSlot",
+            "timerMaxDelaySec",
+            "transactionCheckMax");
+
+    /** Switches that only serve more requests when they are on. */
+    private static final Set<String> FEATURES = Set.of(
+            "autoCreateSubscriptionGroup",
+            "autoCreateTopicEnable",
+            "brokerTopicEnable",
+            "clusterTopicEnable",
+            "enablePropertyFilter",
+            "litePullMessageEnable",
+            "messageIndexEnable",
+            "recallMessageEnable",
+            "timerWheelEnable");
+
+    /** Switches that only reject more requests when they are on. */
+    private static final Set<String> RESTRICTIONS = Set.of(
+            "disableConsumeIfConsumerReadSlowly",
+            "enableLmqQuota",
+            "enablePopMessageThreshold",
+            "rejectPullConsumerEnable",
+            "rejectTransactionMessage");
 
     /** One setting of two brokers. */
     public record Difference(String key, String from, String to) {}
@@ -170,17 +202,32 @@ public record ClientSettings(Map<String, String> changed) {
         return changed.getOrDefault(key, defaultOf(key));
     }
 
-    /** What changes for clients that move from this broker to the other. They cannot depend on a key that this broker lacks. */
+    /** What clients may lose when they move from this broker to the other. They cannot depend on a key that this broker lacks. */
     public List<Difference> differencesTo(ClientSettings other) {
         List<Difference> differences = new ArrayList<>();
         for (String key : DEFAULTS.keySet()) {
             String from = get(key);
             String to = other.get(key);
             boolean unused = from.equals("false") || (from.equals(defaultOf(key)) && !from.equals("true"));
-            if (!from.equals(to) && !from.equals(UNSUPPORTED) && !(to.equals(UNSUPPORTED) && unused)) {
+            if (!from.equals(to)
+                    && !from.equals(UNSUPPORTED)
+                    && !(to.equals(UNSUPPORTED) && unused)
+                    && !isGain(key, from, to)) {
                 differences.add(new Difference(key, from, to));
             }
         }
         return differences;
+    }
+
+    private static boolean isGain(String key, String from, String to) {
+        if (LIMITS.contains(key)) {
+            return isNumber(from) && isNumber(to) && Integer.parseInt(to) >= Integer.parseInt(from);
+        }
+        return (FEATURES.contains(key) && to.equals("true")) || (RESTRICTIONS.contains(key) && to.equals("false"));
+    }
+
+    /** A broker ignores a value that does not fit its field, and uses the default. */
+    private static boolean isNumber(String value) {
+        return value.matches("\\d{1,10}") && Long.parseLong(value) <= Integer.MAX_VALUE;
     }
 }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class ClientSettingsTest {
@@ -31,6 +33,31 @@ class ClientSettingsTest {
         assertEquals(
                 List.of(new ClientSettings.Difference("timerWheelEnable", "true", ClientSettings.UNSUPPORTED)),
                 DEFAULTS.differencesTo(old));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fileReservedTime, 48, 72",
+        "maxMessageSize, 4194304, 16777216",
+        "enablePropertyFilter, false, true",
+        "rejectTransactionMessage, true, false"
+    })
+    void onlyTheDirectionInWhichClientsLoseIsADifference(String key, String less, String more) {
+        assertEquals(List.of(), with(key, less).differencesTo(with(key, more)));
+        assertEquals(
+                List.of(new ClientSettings.Difference(key, more, less)),
+                with(key, more).differencesTo(with(key, less)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"timerPrecisionMs, 100, 1000", "enableRetryTopicV2, false, true", "fileReservedTime, 48, 72h"})
+    void otherChangesDifferInBothDirections(String key, String one, String other) {
+        assertEquals(1, with(key, one).differencesTo(with(key, other)).size());
+        assertEquals(1, with(key, other).differencesTo(with(key, one)).size());
+    }
+
+    private static ClientSettings with(String key, String value) {
+        return ClientSettings.ofFile(Map.of(key, value)::get);
     }
 
     @Test

@@ -3,11 +3,17 @@ package io.mqcontroller.it.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
 import io.mqcontroller.it.operator.OperatorCommand;
 import io.mqcontroller.it.process.Checkout;
@@ -20,13 +26,69 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Upgrades an older build that enforces authentication, and downgrades it again, node by node and under load. The Raft term changes only
- * when the leader is stopped, and the master only at the requested switchovers. {@code .ci/nightly} provides the older build.
+ * when the leader is stopped, and the master only at the requested switchovers. {@code .ci/nightly} provides the older build;
+ * {@code -Dit.previous=DIRECTORY} names another.
  */
 class SecuredUpgradeIT {
     private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
+    private static final Product PREVIOUS =
+            new Product(Checkout.root().resolve(System.getProperty("it.previous", "target/previous-release")));
     private static final Pattern TERM = Pattern.compile("\"term\" : (\\d+)");
 
     private TestCluster cluster;
+
+    /** Each build hands over to the other twice: with a third replica of the successor's build, and with one of its own. */
+    @Test
+    void aGroupOfBothBuildsSwitchesOverInBothDirections() {
+        TestCluster.Builder builder =
+                ReferenceCluster.recommended().controllers(1).longTimeouts();
+        try (ReferenceCluster mixed = ReferenceCluster.startSecured(builder, secured -> {
+                    secured.servers().brokers().get(0).use(PREVIOUS);
+                    secured.servers().heal();
+                });
+                ReferenceApplication application = mixed.startApplication("shop", ShortTimers.CLIENTS)) {
+            cluster = mixed.servers();
+            Broker old = cluster.brokers().get(0);
+            Broker current = cluster.brokers().get(1);
+            Broker third = cluster.brokers().get(2);
+            application.awaitBalanced();
+            if (cluster.master() != old) {
+                switchOver(mixed, old, application);
+            }
+            switchOver(mixed, current, application);
+            switchOver(mixed, old, application);
+
+            third.close();
+            mixed.awaitContinuesWithout(third);
+            third.use(PREVIOUS);
+            third.start();
+            switchOver(mixed, current, application);
+            switchOver(mixed, old, application);
+
+            // The older agent does not promise that every send succeeds, and a retry can repeat a message.
+            assertEquals(
+                    List.of(),
+                    application.finish().violations().stream()
+                            .filter(found -> found.check() != Check.FAILED_SEND && found.check() != Check.REPEATED)
+                            .toList());
+            application.awaitEachKind();
+            Report.line("switchovers between two builds: "
+                    + Send.failed(application.sends()).size() + " of "
+                    + application.sends().size() + " sends failed");
+        }
+    }
+
+    private void switchOver(ReferenceCluster mixed, Broker successor, ReferenceApplication application) {
+        GroupView before = cluster.awaitAllInSync();
+        mixed.mqctl(
+                "group",
+                "switchover",
+                cluster.groupName(),
+                "--to=" + successor.id().orElseThrow());
+        application.awaitFlow();
+        assertEquals(before.masterEpoch() + 1, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+        assertEquals(successor, cluster.master());
+    }
 
     @Test
     void noElectionHappensThatNobodyAskedFor() throws IOException {
@@ -48,9 +110,8 @@ class SecuredUpgradeIT {
                 .controllerKey("authenticationWhitelist", "1004,1005,1006")
                 .prepare()) {
             cluster = prepared;
-            Product old = new Product(Checkout.root().resolve("target/previous-release"));
-            cluster.controllers().nodes().forEach(node -> node.use(old));
-            cluster.brokers().forEach(broker -> broker.use(old));
+            cluster.controllers().nodes().forEach(node -> node.use(PREVIOUS));
+            cluster.brokers().forEach(broker -> broker.use(PREVIOUS));
             cluster.heal();
             try (Workload workload = Workload.startOrdinary(cluster, 2_000)) {
                 cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
@@ -59,8 +120,8 @@ class SecuredUpgradeIT {
                 restartBrokers(Product.underTest(), workload, before);
                 cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
 
-                restartBrokers(old, workload, cluster.awaitAllInSync());
-                restartControllers(old, workload);
+                restartBrokers(PREVIOUS, workload, cluster.awaitAllInSync());
+                restartControllers(PREVIOUS, workload);
                 assertEquals(before.masterEpoch() + 2, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
                 cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
                 workload.finishAndCheck();

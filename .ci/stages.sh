@@ -43,7 +43,12 @@ verify() { # OPTION...
     local reuse=()
     # Maven's change detection would compile everything again.
     [[ -e $scratch/built ]] && reuse=(-Dmaven.compiler.useIncrementalCompilation=false)
-    mvn -B -ntp verify "-Dsurefire.reportNameSuffix=$stage-$SECONDS" "${reuse[@]}" "$@" && touch "$scratch/built"
+    mvn -B -ntp verify "-Dsurefire.reportNameSuffix=$stage-$SECONDS" "${reuse[@]}" "$@" || return
+    touch "$scratch/built"
+    # A process test skips itself only if the machine was saturated before an event. Maven counts that as a success.
+    if [[ $(reports_since "$scratch/$stage.started") =~ Skipped:\ [1-9][^$'\n']*\ io\.mqcontroller\.it\. ]]; then
+        touch "$scratch/$stage.aborted"
+    fi
 }
 
 # Copies the working tree without its build output.
@@ -88,12 +93,17 @@ run_stage() { # STAGE
     )
     status=$?
     set -e
+    [[ ! -e $scratch/$stage.aborted ]] || result=ABORTED
     ((status == 0)) || result=FAILED
     printf '%-18s %s after %d s\n' "$stage" "$result" $((SECONDS - began)) | tee -a "$scratch/results"
 }
 
+result_of() { # STAGE
+    awk -v stage="$1" '$1 == stage { result = $2 } END { print result }' "$scratch/results"
+}
+
 has_passed() { # STAGE
-    grep -q "^$1 *passed" "$scratch/results"
+    [[ $(result_of "$1") == passed ]]
 }
 
 # Prints the last line of each class's report.
@@ -108,7 +118,7 @@ keep_reports() { # SECTION FIRST_STAGE
     { echo $(($(date +%s) - $(date -r "$started" +%s))) && reports_since "$started"; } > "target/runs/$1"
 }
 
-# Prints the measurements and results, and fails if a stage has failed.
+# Prints the measurements and results. Returns 1 if a stage has failed, or else 3 if one has no verdict.
 summarize() {
     local classes=$scratch/classes
     reports_since "$scratch/started" > "$classes"
@@ -124,5 +134,9 @@ summarize() {
     cat "$scratch/results"
     awk -F'[:,]' '{ run += $2; failed += $4 + $6; skipped += $8 }
         END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$classes"
-    ! grep -q FAILED "$scratch/results"
+    ! grep -q FAILED "$scratch/results" || return 1
+    if grep -q ABORTED "$scratch/results"; then
+        echo "no verdict: the machine was saturated before a test's event; repeat the aborted stages on an idle machine" >&2
+        return 3
+    fi
 }

@@ -1,12 +1,14 @@
 package io.mqcontroller.it.application;
 
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.Headroom;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.EventWindow;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +20,8 @@ public final class EventRunner {
     private static final long LEAD_IN_MS = 7_000;
     /** Longer than the clients' route refresh, so that the next step finds them at the new master. */
     private static final long ROLE_CHANGE_MS = 31_000;
+
+    private static final Duration HEADROOM_WAIT = Duration.ofSeconds(20);
 
     private static final long OUTAGE_MS = 20_000;
     /** Several leases long. */
@@ -44,12 +48,18 @@ public final class EventRunner {
         return List.copyOf(windows);
     }
 
-    public void run(ReferenceEvent event) {
-        run(event.toString(), actionOf(event));
+    /** Measures the headroom at the end of the next event's lead-in, which only a saturated machine prolongs. */
+    public Headroom awaitHeadroom() {
+        sleepUntil(beginMs + LEAD_IN_MS - Headroom.SAMPLE.toMillis());
+        return Headroom.await(HEADROOM_WAIT);
+    }
+
+    public EventWindow run(ReferenceEvent event) {
+        return run(event.toString(), actionOf(event));
     }
 
     /** Runs any procedure as an event. Its window ends when all replicas are in sync and messages flow. */
-    public void run(String name, Runnable action) {
+    public EventWindow run(String name, Runnable action) {
         sleepUntil(beginMs + LEAD_IN_MS);
         struckMs = System.currentTimeMillis();
         action.run();
@@ -59,6 +69,7 @@ public final class EventRunner {
         System.out.println(window);
         windows.add(window);
         beginMs = window.endMs();
+        return window;
     }
 
     private Runnable actionOf(ReferenceEvent event) {

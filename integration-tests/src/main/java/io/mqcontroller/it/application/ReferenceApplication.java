@@ -31,6 +31,9 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Controls the process of the reference application, and collects its history. */
 public final class ReferenceApplication implements AutoCloseable {
+    /** The JVM options for half of the usual rates. At the full ones, a secured cluster can saturate two cores without any fault. */
+    public static final List<String> HALF_RATE = List.of("-Dit.slowdown=2");
+
     private static final int QUEUES = 4;
     /** Covers a pop's invisible time of 60 s, followed by a retry or a route refresh. */
     private static final long TIMEOUT_S = 120;

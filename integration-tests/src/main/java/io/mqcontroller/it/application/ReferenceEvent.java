@@ -29,18 +29,26 @@ public enum ReferenceEvent {
     CONTROLLERS_DOWN,
     NO_FAULT;
 
-    /** Whether even a faultless broker could cause this violation at this event. */
-    public boolean permits(Violation violation, EventWindow window) {
+    private static final long RECOVERY_MS = 5_000;
+
+    /**
+     * Whether even a faultless broker could cause this violation at this event.
+     *
+     * @param outcomeMs when the application got the outcome of the message's send
+     */
+    public boolean permits(Violation violation, long outcomeMs, EventWindow window) {
+        boolean recovered = outcomeMs > window.struckMs() + RECOVERY_MS;
         boolean repeated = violation.check() == Check.REPEATED;
         boolean failed = violation.check() == Check.FAILED_SEND;
         return switch (this) {
-            case BOTH_SLAVES_DOWN, MASTER_HANGS -> repeated || failed;
-            case MASTER_RESTARTED, MASTER_KILLED -> repeated || (failed && violation.atMs() <= window.struckMs());
+            case BOTH_SLAVES_DOWN -> repeated || failed;
+            case MASTER_HANGS -> repeated || (failed && outcomeMs >= window.struckMs() && !recovered);
+            case MASTER_RESTARTED, MASTER_KILLED ->
+                repeated || (failed && violation.atMs() <= window.struckMs() && !recovered);
             // RocketMQ's consumer leaves without committing the message in its handler.
             case SWITCHOVER_WITH_REBALANCE -> repeated && MessageKind.of(violation.key()) == MessageKind.ORDERED;
-            case MASTER_STOPPED, ROLL, DRAIN, SWITCHOVER, SLAVE_HANGS, SLAVE_KILLED, CONTROLLERS_DOWN -> false;
-            // RocketMQ rejects a send that was queued for 200 ms. Without a fault, that only measures the machine.
-            case NO_FAULT -> failed && violation.detail().contains("[TIMEOUT_CLEAN_QUEUE]");
+            case MASTER_STOPPED, ROLL, DRAIN, SWITCHOVER, SLAVE_HANGS, SLAVE_KILLED, CONTROLLERS_DOWN, NO_FAULT ->
+                false;
         };
     }
 

@@ -16,6 +16,7 @@ import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.Folders;
+import io.mqcontroller.it.reference.Judgement.Trial;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -45,27 +46,28 @@ class AgedStoreIT {
                             secured.servers().heal();
                         });
                 ClientCrowd crowd = startCrowd(cluster);
-                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", List.of());
-                CpuHistory cpu = new CpuHistory()) {
+                ReferenceApplication application =
+                        cluster.startApplicationWithOwnTopicsOnly("shop", ReferenceApplication.HALF_RATE)) {
             EventRunner runner = new EventRunner(cluster, application);
-            runner.run(ReferenceEvent.MASTER_KILLED);
-            long switchoverMs = System.currentTimeMillis();
-            runner.run(ReferenceEvent.SWITCHOVER);
-            runner.run("empty-replica", () -> replaceSlave(cluster));
-
+            Trial kill = Trial.run(runner, ReferenceEvent.MASTER_KILLED);
+            Trial switchover = Trial.run(runner, ReferenceEvent.SWITCHOVER);
+            Trial copy = new Trial(
+                    ReferenceEvent.SLAVE_KILLED,
+                    runner.awaitHeadroom(),
+                    runner.run("empty-replica", () -> replaceSlave(cluster)));
             DeliveryChecker checker = application.finish();
-            List<Overload> overloads = Overload.among(application.sends(), cpu::busyShare);
+
+            List<Trial> trials = List.of(kill, switchover, copy);
             Report.line("reference application, secured, on an aged store:\n"
-                    + EventTable.of(checker.reports(runner.windows())) + "overloads: " + overloads);
-            List<ReferenceEvent> events =
-                    List.of(ReferenceEvent.MASTER_KILLED, ReferenceEvent.SWITCHOVER, ReferenceEvent.SLAVE_KILLED);
-            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows(), overloads));
-            assertEquals(
-                    List.of(),
-                    Send.failed(crowd.sends().stream()
-                            .filter(send -> send.startMs() >= switchoverMs)
-                            .filter(send -> overloads.stream().noneMatch(overload -> overload.affects(send.startMs())))
-                            .toList()));
+                    + EventTable.of(checker.reports(runner.windows())) + trials);
+            List<Send> judged = crowd.sends().stream()
+                    .filter(send -> send.startMs() >= switchover.window().beginMs())
+                    .filter(send -> (send.startMs() < copy.window().beginMs() ? switchover : copy)
+                            .headroom()
+                            .isEnough())
+                    .toList();
+            assertEquals(List.of(), Send.failed(judged));
+            Judgement.conclude(trials, checker.violations(), application.sends());
         }
     }
 

@@ -1,7 +1,5 @@
 package io.mqcontroller.it.reference;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.mqcontroller.it.application.EventRunner;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
@@ -11,6 +9,7 @@ import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.DeliveryChecker;
 import io.mqcontroller.it.delivery.EventTable;
 import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.reference.Judgement.Trial;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ class ReferenceApplicationIT {
         judge(
                 "recommended settings",
                 ReferenceCluster.recommended(),
-                List.of(),
+                ReferenceApplication.HALF_RATE,
                 List.of(
                         ReferenceEvent.MASTER_HANGS,
                         ReferenceEvent.MASTER_KILLED,
@@ -37,7 +36,11 @@ class ReferenceApplicationIT {
 
     @Test
     void everyEvent() {
-        judge("recommended settings", ReferenceCluster.recommended(), List.of(), List.of(ReferenceEvent.values()));
+        judge(
+                "recommended settings",
+                ReferenceCluster.recommended(),
+                ReferenceApplication.HALF_RATE,
+                List.of(ReferenceEvent.values()));
     }
 
     /** With the default interval, the 15 checks of a transaction take eight minutes. */
@@ -54,17 +57,16 @@ class ReferenceApplicationIT {
     private static void judge(
             String title, TestCluster.Builder builder, List<String> clientOptions, List<ReferenceEvent> events) {
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(builder.controllers(1));
-                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", clientOptions);
-                CpuHistory cpu = new CpuHistory()) {
+                ReferenceApplication application = cluster.startApplicationWithOwnTopicsOnly("shop", clientOptions)) {
             EventRunner runner = new EventRunner(cluster, application);
-            events.forEach(runner::run);
+            List<Trial> trials =
+                    events.stream().map(event -> Trial.run(runner, event)).toList();
             DeliveryChecker checker = application.finish();
-            List<Overload> overloads = Overload.among(application.sends(), cpu::busyShare);
 
             Report.line("reference application, secured, " + title + ":\n"
-                    + EventTable.of(checker.reports(runner.windows())) + "overloads: " + overloads);
-            assertEquals(List.of(), Judgement.failures(checker.violations(), events, runner.windows(), overloads));
+                    + EventTable.of(checker.reports(runner.windows())) + trials);
             application.awaitEachKind();
+            Judgement.conclude(trials, checker.violations(), application.sends());
         }
     }
 }

@@ -5,7 +5,7 @@ import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
 import io.mqcontroller.agent.companion.PortForwarder;
 import io.mqcontroller.agent.companion.Pulse;
-import io.mqcontroller.agent.companion.Rehearsal;
+import io.mqcontroller.agent.companion.ControllerKeepAlive;
 import io.mqcontroller.agent.companion.StandstillWatch;
 import io.mqcontroller.agent.core.AddressPlacement;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
@@ -59,7 +59,7 @@ public final class CompanionMain {
         StandstillWatch hangs = new StandstillWatch(
                 pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say);
         Thread watch = start("standstill-watch", hangs);
-        Thread rehearsal = start("rehearsal", new Rehearsal(newest::get, access::get, CompanionMain::say));
+        Thread keepAlive = start("keep-alive", new ControllerKeepAlive(newest::get, access::get, CompanionMain::say));
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
             access.computeIfAbsent(each.login(), login -> accessBy(each));
             newest.set(each);
@@ -74,7 +74,7 @@ public final class CompanionMain {
                 say("clients are forwarded as soon as port " + port.number() + " is free, and likewise the VIP port");
             }
             watch.interrupt();
-            rehearsal.interrupt();
+            keepAlive.interrupt();
             carryOut(will.get(), access.get(will.get().login()), processFile, ports, hangs.successorAtKill());
         }
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("extended")
-class RehearsalTest {
+class ControllerKeepAliveTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     @Timeout(120)
@@ -25,7 +25,7 @@ class RehearsalTest {
             LastWill will = CompanionTest.underEpoch(masterEpoch, 0, controller.address());
             List<String> said = new ArrayList<>();
 
-            new Rehearsal(() -> will, login -> ControllerAccess.PLAIN, said::add).run();
+            new ControllerKeepAlive(() -> will, login -> ControllerAccess.PLAIN, said::add).run();
 
             assertEquals(List.of("the controllers respond, and will be told if the broker ends"), said);
             assertFalse(controller.requests(KindCase.GROUP).isEmpty());

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Asks the controllers for the group once while the broker lives. The first connection of a JVM takes longer than a whole election;
  * it must not be the one that tells of the broker's end.
  */
-public final class Rehearsal implements Runnable {
+public final class ControllerKeepAlive implements Runnable {
     private static final long PAUSE_MS = 1_000;
     private static final long TRY_AGAIN_MS = 30_000;
 
@@ -19,7 +19,7 @@ public final class Rehearsal implements Runnable {
     private final Consumer<String> log;
 
     /** @param will the newest one; null: none has come yet */
-    public Rehearsal(Supplier<LastWill> will, Function<Login, ControllerAccess> access, Consumer<String> log) {
+    public ControllerKeepAlive(Supplier<LastWill> will, Function<Login, ControllerAccess> access, Consumer<String> log) {
         this.will = will;
         this.access = access;
         this.log = log;

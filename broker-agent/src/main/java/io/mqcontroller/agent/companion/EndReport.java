@@ -3,8 +3,6 @@ package io.mqcontroller.agent.companion;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
-import io.mqcontroller.agent.runtime.ControllerCodec;
-import io.mqcontroller.agent.runtime.ControllerConnection;
 import io.mqcontroller.proto.controller.BrokerEndedRequest;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.GroupName;
@@ -17,34 +15,34 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Tells all controllers that the broker takes no writes any more, and learns from the leader who is master now. */
 public final class EndReport implements AutoCloseable {
-    private static final long REQUEST = 2;
-    private static final long DIAL_AGAIN_MS = 200;
+    /** The leader responds to a report before it elects, so the next responses are the likeliest to name the successor. */
+    private static final int IMMEDIATE_REPEATS = 3;
 
     private final LastWill will;
-    private final ControllerAccess access;
+    private final ControllerLinks controllers;
+    private final long requestId;
     private final GroupName group;
-
-    /** A broker that stops asks on several threads. */
-    private final Map<String, Line> lines = new ConcurrentHashMap<>();
 
     private GroupView newest = GroupView.getDefaultInstance();
 
     /** Empty before the first response, and if the leader is too old to assess that. */
     private Optional<Boolean> dispensable = Optional.empty();
 
-    private volatile ClientFrame request = ClientFrame.getDefaultInstance();
+    private boolean reported;
+    private int repeats;
+    private boolean changed;
 
-    public EndReport(LastWill will, ControllerAccess access) {
+    public EndReport(LastWill will, ControllerLinks controllers) {
         this.will = will;
-        this.access = access;
+        this.controllers = controllers;
         group = GroupName.newBuilder()
                 .setCluster(will.cluster())
                 .setBrokerName(will.brokerName())
                 .build();
+        requestId = controllers.register(this::onResponse);
     }
 
     /** Loads the classes that are needed in a hurry later. */
@@ -60,15 +58,16 @@ public final class EndReport implements AutoCloseable {
                 List.of(),
                 false,
                 List.of());
-        EndReport unsent = new EndReport(nothing, ControllerAccess.PLAIN);
+        EndReport unsent = new EndReport(nothing, new ControllerLinks(login -> ControllerAccess.PLAIN));
         unsent.send();
         ServerFrame answer = ServerFrame.newBuilder()
                 .setGroup(GroupReply.newBuilder()
-                        .setGroup(GroupView.newBuilder().addReplicas(ReplicaView.getDefaultInstance()))
+                        .setGroup(
+                                GroupView.newBuilder().setMasterEpoch(1).addReplicas(ReplicaView.getDefaultInstance()))
                         .setRedundancy(Redundancy.newBuilder().addDispensable(1)))
                 .build();
         try {
-            unsent.take(ServerFrame.parseFrom(answer.toByteArray()).getGroup());
+            unsent.onResponse(ServerFrame.parseFrom(answer.toByteArray()).getGroup());
         } catch (InvalidProtocolBufferException impossible) {
             throw new AssertionError(impossible);
         }
@@ -81,6 +80,9 @@ public final class EndReport implements AutoCloseable {
 
     /** Tells it. To be called again and again: who leads may change, and only the leader answers. Doesn't wait. */
     public void send() {
+        synchronized (this) {
+            reported = true;
+        }
         send(ClientFrame.newBuilder()
                 .setBrokerEnded(BrokerEndedRequest.newBuilder()
                         .setGroup(group)
@@ -89,17 +91,16 @@ public final class EndReport implements AutoCloseable {
     }
 
     private void send(ClientFrame.Builder content) {
-        request = content.setRequestId(REQUEST).build();
-        for (String controller : will.controllers()) {
-            Line line = lines.get(controller);
-            if (line == null || line.lost && Clock.msSince(line.sinceNanos) > DIAL_AGAIN_MS) {
-                line = new Line(controller);
-                lines.put(controller, line);
-                line.connection.open();
-            } else if (line.greeted) {
-                line.connection.send(request);
-            }
+        controllers.send(will, content.setRequestId(requestId).build());
+    }
+
+    /** Waits for a response with a newer masterEpoch than at the last call, or for the timeout. */
+    synchronized void awaitChange(long timeoutMs) throws InterruptedException {
+        long beganNanos = System.nanoTime();
+        for (long leftMs = timeoutMs; !changed && leftMs > 0; leftMs = timeoutMs - Clock.msSince(beganNanos)) {
+            wait(leftMs);
         }
+        changed = false;
     }
 
     public synchronized boolean isAnswered() {
@@ -132,7 +133,22 @@ public final class EndReport implements AutoCloseable {
         return dispensable;
     }
 
+    private void onResponse(GroupReply reply) {
+        take(reply);
+        if (takeRepeat()) {
+            send();
+        }
+    }
+
+    private synchronized boolean takeRepeat() {
+        return reported && successor().isEmpty() && repeats++ < IMMEDIATE_REPEATS;
+    }
+
     private synchronized void take(GroupReply reply) {
+        if (reply.getGroup().getMasterEpoch() > newest.getMasterEpoch()) {
+            changed = true;
+            notifyAll();
+        }
         if (reply.getGroup().getMasterEpoch() >= newest.getMasterEpoch()) {
             newest = reply.getGroup();
             dispensable = reply.hasRedundancy()
@@ -143,36 +159,6 @@ public final class EndReport implements AutoCloseable {
 
     @Override
     public void close() {
-        lines.values().forEach(line -> line.connection.close());
-    }
-
-    /** The connection to one controller. */
-    private final class Line implements ControllerConnection.Listener {
-        private final ControllerConnection connection;
-        private final long sinceNanos = System.nanoTime();
-        private volatile boolean greeted;
-        private volatile boolean lost;
-
-        Line(String controller) {
-            connection = new ControllerConnection(controller, access, ControllerCodec.hello("companion"), this);
-        }
-
-        @Override
-        public void greeted(ServerFrame hello) {
-            connection.send(request);
-            greeted = true;
-        }
-
-        @Override
-        public void received(ServerFrame frame) {
-            if (frame.hasGroup()) {
-                take(frame.getGroup());
-            }
-        }
-
-        @Override
-        public void lost(String reason) {
-            lost = true;
-        }
+        controllers.unregister(requestId);
     }
 }

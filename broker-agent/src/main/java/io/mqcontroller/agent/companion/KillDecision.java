@@ -33,6 +33,11 @@ final class KillDecision {
         }
     }
 
+    /** Notes the assessment from before the election. A new master is below its minimum until a slave joins, which clients need not await. */
+    void foresee(Optional<Boolean> dispensable) {
+        foreseen = dispensable.orElse(false);
+    }
+
     /** @param dispensable see {@link EndReport#isDispensable} */
     Verdict decide(long nowMs, boolean replaced, Optional<Boolean> dispensable, BooleanSupplier waitsForDisk) {
         if (nowMs >= diskCheckDueMs) {
@@ -42,8 +47,7 @@ final class KillDecision {
             }
         }
         if (!replaced) {
-            // A new master is below its minimum until a slave has joined. Waiting for that would delay the clients.
-            foreseen = dispensable.orElse(false);
+            foresee(dispensable);
             return Verdict.NO_SUCCESSOR;
         }
         if (nowMs < notBeforeMs) {

@@ -2,8 +2,8 @@ package io.mqcontroller.agent.companion;
 
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -21,10 +21,16 @@ import java.util.Queue;
  * Connections that arrive before that address is known wait for it. Requests between agents are not forwarded. One thread.
  */
 public final class PortForwarder implements AutoCloseable {
-    /** Clients wait three seconds for an answer. */
-    public static final long WAIT_MS = 2_500;
+    /** Clients wait this long for a response. */
+    private static final long CALL_MS = 3_000;
 
-    private static final long DRAIN_TURN_MS = 50;
+    /** How long a connection waits for the address. The rest of a call is left for the TLS handshake and the new master's hold of 2 s. */
+    private static final long HOLD_MS = 800;
+
+    /** At the end of a drain, the silence after a response that counts as a pause between calls. It shrinks to 0 for busy clients. */
+    private static final long PAUSE_MS = 50;
+
+    private static final long DRAIN_TURN_MS = 2;
     static final int BUFFER_BYTES = 64 * 1024;
 
     /** A quarter of the companion's heap. */
@@ -57,6 +63,8 @@ public final class PortForwarder implements AutoCloseable {
         ByteBuffer owed = NOTHING;
 
         long usedNanos = System.nanoTime();
+        boolean isClient;
+        boolean spokeLast;
 
         End(SocketChannel channel) {
             this.channel = channel;
@@ -66,15 +74,6 @@ public final class PortForwarder implements AutoCloseable {
     private PortForwarder(Selector selector, int maxOwedBytes) {
         this.maxOwedBytes = maxOwedBytes;
         this.selector = selector;
-    }
-
-    /** Loads the classes and native libraries that {@link #open} needs. */
-    public static void prepare() {
-        try {
-            open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).close();
-        } catch (IOException noLoopback) {
-            // The first real call is only slower then.
-        }
     }
 
     /** @throws IOException when the port can't be had: another process listens there */
@@ -109,6 +108,10 @@ public final class PortForwarder implements AutoCloseable {
         }
     }
 
+    SocketAddress address() throws IOException {
+        return ports.get(0).getLocalAddress();
+    }
+
     private void closePorts() throws IOException {
         for (ServerSocketChannel port : ports) {
             port.close();
@@ -128,36 +131,50 @@ public final class PortForwarder implements AutoCloseable {
         long beganNanos = System.nanoTime();
         for (long left = ms; left > 0; left = ms - Clock.msSince(beganNanos)) {
             selector.select(this::serve, left);
-            while (!waiting.isEmpty() && Clock.msSince(waiting.peek().sinceNanos()) > WAIT_MS) {
-                waiting.poll().client().close();
+            while (!waiting.isEmpty() && Clock.msSince(waiting.peek().sinceNanos()) > HOLD_MS) {
+                reset(waiting.poll().client());
             }
         }
     }
 
     /**
      * Frees the ports immediately, but carries each connection until it is idle, because closing it would fail the sends in flight.
-     * Returns when none is left, or after this time.
+     * After this time a short pause is enough, because TLS hides which calls are in flight. Returns when no connection is left.
      */
     public void drain(long ms) throws IOException {
         long beganNanos = System.nanoTime();
         closePorts();
         do {
             work(DRAIN_TURN_MS);
+            long overdueMs = Clock.msSince(beganNanos) - ms;
             for (SelectionKey key : selector.keys()) {
-                if (key.attachment() instanceof End end && Clock.msSince(end.usedNanos) > WAIT_MS) {
-                    reset(end.channel);
-                    reset(end.other.channel);
+                if (key.attachment() instanceof End end && end.isClient && isIdle(end, overdueMs)) {
+                    abort(end);
                 }
             }
-        } while (!selector.keys().isEmpty() && Clock.msSince(beganNanos) < ms);
+        } while (!selector.keys().isEmpty() && Clock.msSince(beganNanos) - CALL_MS < ms);
     }
 
-    /** Only a reset makes the Java client 4.9 give up its pending pulls. */
-    private static void reset(SocketChannel connection) throws IOException {
-        if (connection.isOpen()) {
+    private static boolean isIdle(End client, long overdueMs) {
+        long silentMs = Clock.msSince(client.usedNanos);
+        boolean answered = !client.spokeLast && !client.owed.hasRemaining();
+        return silentMs > CALL_MS
+                || (overdueMs >= 0 && answered && silentMs >= PAUSE_MS * (CALL_MS - overdueMs) / CALL_MS);
+    }
+
+    /** Only a reset makes the Java client 4.9 give up its pending calls. */
+    private static void reset(SocketChannel connection) {
+        try (connection) {
             connection.setOption(StandardSocketOptions.SO_LINGER, 0);
-            connection.close();
+        } catch (IOException alreadyClosed) {
+            // It is of no use any more either way.
         }
+    }
+
+    /** Resets only the client's end. The master's may still have one-way requests to deliver. */
+    private void abort(End end) {
+        reset(end.isClient ? end.channel : end.other.channel);
+        close(end);
     }
 
     private void serve(SelectionKey key) {
@@ -167,7 +184,11 @@ public final class PortForwarder implements AutoCloseable {
             try {
                 carry(end);
             } catch (IOException broken) {
-                close(end);
+                if (end.preamble == null) {
+                    abort(end);
+                } else {
+                    close(end);
+                }
             }
         } else {
             accept((ServerSocketChannel) key.channel());
@@ -200,6 +221,7 @@ public final class PortForwarder implements AutoCloseable {
         End client = new End(accepted);
         End master = new End(toMaster);
         client.preamble = ByteBuffer.allocate(0);
+        client.isClient = true;
         client.other = master;
         master.other = client;
         try {
@@ -213,7 +235,7 @@ public final class PortForwarder implements AutoCloseable {
                 begin(master);
             }
         } catch (IOException refused) {
-            close(client);
+            abort(client);
         }
     }
 
@@ -244,6 +266,8 @@ public final class PortForwarder implements AutoCloseable {
     }
 
     private void passOn(End from) throws IOException {
+        from.spokeLast = true;
+        from.other.spokeLast = false;
         buffer.clear();
         if (from.preamble != null) {
             buffer.put(from.preamble);
@@ -256,25 +280,38 @@ public final class PortForwarder implements AutoCloseable {
         } else if (from.preamble == null) {
             write(from.other, buffer.flip());
         } else {
-            passOnFirst(from, buffer.flip());
+            boolean gone = readsEnd(from);
+            passOnFirst(from, buffer.flip(), gone);
         }
     }
 
-    private void passOnFirst(End client, ByteBuffer received) throws IOException {
+    /** Reads what else has arrived, and returns whether the client has closed its connection behind that. */
+    private boolean readsEnd(End client) {
+        try {
+            return client.channel.read(buffer) < 0;
+        } catch (IOException reset) {
+            return true;
+        }
+    }
+
+    private void passOnFirst(End client, ByteBuffer received, boolean gone) throws IOException {
         Optional<ProxyHeader> header =
                 ProxyHeader.forClient((InetSocketAddress) client.channel.getRemoteAddress(), received);
         if (header.isEmpty() || !received.hasRemaining()) {
             client.preamble = copyOf(received.rewind());
-        } else if (FirstRequest.isOfAgent(received)) {
+            return;
+        }
+        ByteBuffer requests = gone ? OneWayRequests.of(received) : received;
+        if (!requests.hasRemaining() || FirstRequest.isOfAgent(requests)) {
             close(client);
         } else {
             client.preamble = null;
             byte[] encoded = header.get().encode();
             write(
                     client.other,
-                    ByteBuffer.allocate(encoded.length + received.remaining())
+                    ByteBuffer.allocate(encoded.length + requests.remaining())
                             .put(encoded)
-                            .put(received)
+                            .put(requests)
                             .flip());
         }
     }
@@ -324,7 +361,7 @@ public final class PortForwarder implements AutoCloseable {
             }
         }
         for (Waiting left : waiting) {
-            left.client().close();
+            reset(left.client());
         }
         selector.close();
     }

@@ -1,14 +1,11 @@
 package io.mqcontroller.agent.companion;
 
 import io.mqcontroller.agent.companion.KillDecision.Verdict;
-import io.mqcontroller.agent.companion.LastWill.Login;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.Clock;
-import io.mqcontroller.agent.runtime.ControllerAccess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -22,7 +19,7 @@ public final class StandstillWatch implements Runnable {
     private final Pulse pulse;
     private final ProcessHandle broker;
     private final Supplier<LastWill> will;
-    private final Function<Login, ControllerAccess> access;
+    private final ControllerLinks controllers;
     private final Consumer<LastWill> whenReplaced;
     private final Consumer<String> log;
     private final Standstill standstill;
@@ -36,13 +33,13 @@ public final class StandstillWatch implements Runnable {
             Pulse pulse,
             ProcessHandle broker,
             Supplier<LastWill> will,
-            Function<Login, ControllerAccess> access,
+            ControllerLinks controllers,
             Consumer<LastWill> whenReplaced,
             Consumer<String> log) {
         this.pulse = pulse;
         this.broker = broker;
         this.will = will;
-        this.access = access;
+        this.controllers = controllers;
         this.whenReplaced = whenReplaced;
         this.log = log;
         standstill = new Standstill(
@@ -84,8 +81,16 @@ public final class StandstillWatch implements Runnable {
         long beganNanos = System.nanoTime();
         KillDecision decision = new KillDecision();
         Verdict verdict = Verdict.NO_SUCCESSOR;
-        try (EndReport report = new EndReport(master, access.apply(master.login()))) {
+        try (EndReport report = new EndReport(master, controllers)) {
             report(master, report);
+            // Before the first check for a stalled disk, which is slow, and can overlap with the election.
+            report.awaitChange(ASK_AGAIN_MS);
+            Optional<Boolean> dispensableBefore =
+                    report.successor().isEmpty() ? report.isDispensable() : Optional.empty();
+            decision.foresee(dispensableBefore);
+            if (pulse.beats() == beats) {
+                report(master, report);
+            }
             while (pulse.beats() == beats) {
                 Optional<String> successor = report.successor();
                 Verdict before = verdict;
@@ -109,7 +114,7 @@ public final class StandstillWatch implements Runnable {
                     log.accept(verdict.text);
                 }
                 report(master, report);
-                Thread.sleep(Math.min(MAX_PAUSE_MS, ASK_AGAIN_MS + Clock.msSince(beganNanos) / 10));
+                report.awaitChange(Math.min(MAX_PAUSE_MS, ASK_AGAIN_MS + Clock.msSince(beganNanos) / 10));
             }
             log.accept("the broker has resumed");
         }

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -47,6 +48,7 @@ class PortForwarderTest {
     @BeforeEach
     void start() throws IOException {
         master = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        master.setSoTimeout(TIMEOUT_MS);
         PortForwarder forwarder = PortForwarder.open(address);
         thread = new Thread(() -> {
             try (forwarder) {
@@ -97,14 +99,15 @@ class PortForwarderTest {
         }
     }
 
-    @Test
-    void aRequestInFlightSurvivesTheReturnOfThePort() throws Exception {
+    @ParameterizedTest
+    @ValueSource(longs = {0, Long.MAX_VALUE})
+    void aRequestInFlightSurvivesTheReturnOfThePort(long remainingMs) throws Exception {
         passOn();
         try (Socket client = connect();
                 Socket served = master.accept()) {
             client.getOutputStream().write(42);
             assertHeader(headerOf(client), served);
-            drainMs = Long.MAX_VALUE;
+            drainMs = remainingMs;
             over = true;
             Awaitility.await("the broker can bind its port")
                     .ignoreExceptions()
@@ -183,11 +186,70 @@ class PortForwarderTest {
     }
 
     @Test
-    void aMasterThatRefusesEndsTheConnection() throws IOException {
+    void aMasterThatRefusesResetsTheConnection() throws IOException {
         master.close();
         passOn();
+        assertThrows(SocketException.class, () -> {
+            try (Socket client = connect()) {
+                assertEquals(-1, client.getInputStream().read());
+            }
+        });
+    }
+
+    @Test
+    void aMastersResetReachesTheClientAsAReset() throws IOException {
+        passOn();
         try (Socket client = connect()) {
-            assertEquals(-1, client.getInputStream().read());
+            try (Socket served = master.accept()) {
+                served.setSoLinger(true, 0);
+            }
+            assertThrows(SocketException.class, client.getInputStream()::read);
         }
+    }
+
+    @Test
+    void aClientThatWaitsInVainIsReset() throws IOException {
+        try (Socket client = connect()) {
+            assertThrows(SocketException.class, client.getInputStream()::read);
+        }
+    }
+
+    @Test
+    void onlyTheOneWayRequestsOfAClosedClientAreForwarded() throws IOException {
+        byte[] json = frame(0, "{\"code\":10,\"flag\":2}");
+        byte[] binary = frame(1, "\0\12\0\0\0\0\0\0\1\0\0\0\2");
+        ProxyHeader header;
+        try (Socket client = connect()) {
+            header = headerOf(client);
+            client.getOutputStream().write(frame(0, "{\"code\":10,\"extFields\":{\"flag\":\"2\"},\"flag\":0}"));
+            client.getOutputStream().write(json);
+            client.getOutputStream().write(frame(1, "\0\12\0\0\0\0\0\0\2\0\0\0\0"));
+            client.getOutputStream().write(binary);
+        }
+        passOn();
+        try (Socket served = master.accept()) {
+            assertHeader(header, served);
+            assertArrayEquals(json, served.getInputStream().readNBytes(json.length));
+            assertArrayEquals(binary, served.getInputStream().readAllBytes());
+        }
+    }
+
+    @Test
+    void theHandshakeOfAClosedClientIsNotForwarded() throws IOException {
+        try (Socket client = connect()) {
+            client.getOutputStream().write(new byte[] {22, 3, 3, 0, 5, 1, 0, 0, 1, 3});
+        }
+        passOn();
+        try (Socket served = master.accept()) {
+            assertEquals(-1, served.getInputStream().read());
+        }
+    }
+
+    private static byte[] frame(int type, String header) {
+        return ByteBuffer.allocate(8 + header.length())
+                .putInt(4 + header.length())
+                .putInt((type << 24) | header.length())
+                .put(header.getBytes(StandardCharsets.ISO_8859_1))
+                .array();
     }
 }

@@ -33,6 +33,7 @@ class StandstillWatchTest {
     private static final int EPOCH = 7;
 
     private final List<LastWill> replaced = new CopyOnWriteArrayList<>();
+    private final ControllerLinks links = new ControllerLinks(login -> ControllerAccess.PLAIN);
     private FakeController controller;
     private Process broker;
     private Pulse pulse;
@@ -57,8 +58,7 @@ class StandstillWatchTest {
                 List.of(),
                 true,
                 List.of());
-        watch = new Thread(new StandstillWatch(
-                pulse, broker.toHandle(), () -> will, login -> ControllerAccess.PLAIN, replaced::add, text -> {}));
+        watch = new Thread(new StandstillWatch(pulse, broker.toHandle(), () -> will, links, replaced::add, text -> {}));
     }
 
     @AfterEach
@@ -66,6 +66,7 @@ class StandstillWatchTest {
         watch.interrupt();
         watch.join();
         broker.destroyForcibly();
+        links.close();
         controller.close();
     }
 
@@ -109,8 +110,7 @@ class StandstillWatchTest {
             polls.incrementAndGet();
             return will;
         };
-        watch = new Thread(new StandstillWatch(
-                pulse, processOne, countedWill, login -> ControllerAccess.PLAIN, replaced::add, logged::add));
+        watch = new Thread(new StandstillWatch(pulse, processOne, countedWill, links, replaced::add, logged::add));
         controller.record(2, EPOCH + 1, List.of(1L, 2L));
         watch.start();
 

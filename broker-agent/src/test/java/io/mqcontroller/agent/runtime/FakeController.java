@@ -71,7 +71,7 @@ public final class FakeController implements AutoCloseable {
     }
 
     /** Closes all connections: the agent has to connect again. */
-    void dropConnections() throws IOException {
+    public void dropConnections() throws IOException {
         for (Socket connection : connections) {
             connection.close();
         }
@@ -81,7 +81,7 @@ public final class FakeController implements AutoCloseable {
         return heartbeats;
     }
 
-    int connectionsMade() {
+    public int connectionsMade() {
         return connections.size();
     }
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.process;
 
 import io.mqcontroller.agent.companion.Companion;
+import io.mqcontroller.agent.companion.ControllerLinks;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
 import io.mqcontroller.agent.core.AgentKeys;
@@ -95,7 +96,7 @@ public final class BrokerCompanion implements AutoCloseable {
 
     /** Has the last will stay as it is: should the broker be killed while it ends, it was master until then. */
     public void brokerStops() {
-        successor = new EndReport(lastWill(masterEpoch().orElse(0)), login);
+        successor = new EndReport(lastWill(masterEpoch().orElse(0)), new ControllerLinks(any -> login));
         stopping = true;
     }
 

@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.rocketmq.process;
 
 import io.mqcontroller.agent.companion.ClientPorts;
+import io.mqcontroller.agent.companion.ControllerKeepAlive;
+import io.mqcontroller.agent.companion.ControllerLinks;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
-import io.mqcontroller.agent.companion.PortForwarder;
 import io.mqcontroller.agent.companion.Pulse;
-import io.mqcontroller.agent.companion.ControllerKeepAlive;
 import io.mqcontroller.agent.companion.StandstillWatch;
 import io.mqcontroller.agent.core.AddressPlacement;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
@@ -37,9 +37,15 @@ import java.util.concurrent.locks.LockSupport;
 public final class CompanionMain {
     private static final long TURN_MS = 20;
     /** The new master may be replaced as well. */
-    private static final long LOOK_AGAIN_TURNS = 50;
+    private static final long LOOK_AGAIN_MS = 1_000;
 
-    /** For how long the exit is reported at least, and at each turn. */
+    /** For how long clients may connect without a successor. They wait 3 s for a response. */
+    private static final long ELECTION_MS = 2_500;
+
+    private static final long ELECTION_TURN_MS = 2;
+    private static final long BIND_AGAIN_NANOS = 100_000;
+
+    /** For how long the exit is reported at least, and every {@link #TURN_MS}. */
     private static final long URGENT_MS = 10_000;
 
     private CompanionMain() {}
@@ -47,9 +53,10 @@ public final class CompanionMain {
     /** @param args the file that is there for as long as nobody else wants the port, and that of the broker's pulse */
     public static void main(String[] args) throws IOException, InterruptedException {
         EndReport.prepare();
-        PortForwarder.prepare();
+        ClientPorts.prepare();
         // TLS takes half a second to set up.
         Map<LastWill.Login, ControllerAccess> access = new ConcurrentHashMap<>();
+        ControllerLinks controllers = new ControllerLinks(access::get);
         AtomicReference<LastWill> newest = new AtomicReference<>();
         Path processFile = Path.of(args[0]);
         Path memory = Path.of(args[1]);
@@ -57,9 +64,9 @@ public final class CompanionMain {
         Files.delete(memory); // which both have open
         ProcessHandle broker = ProcessHandle.current().parent().orElseThrow();
         StandstillWatch hangs = new StandstillWatch(
-                pulse, broker, newest::get, access::get, CompanionMain::tellRoleIsOver, CompanionMain::say);
+                pulse, broker, newest::get, controllers, CompanionMain::tellRoleIsOver, CompanionMain::say);
         Thread watch = start("standstill-watch", hangs);
-        Thread keepAlive = start("keep-alive", new ControllerKeepAlive(newest::get, access::get, CompanionMain::say));
+        Thread keepAlive = start("keep-alive", new ControllerKeepAlive(newest::get, controllers, CompanionMain::say));
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
             access.computeIfAbsent(each.login(), login -> accessBy(each));
             newest.set(each);
@@ -75,17 +82,18 @@ public final class CompanionMain {
             }
             watch.interrupt();
             keepAlive.interrupt();
-            carryOut(will.get(), access.get(will.get().login()), processFile, ports, hangs.successorAtKill());
+            carryOut(will.get(), controllers, processFile, ports, hangs.successorAtKill());
         }
     }
 
     /** The kernel closes the broker's files one after the other, so the ports may outlast the pipe by a moment. */
-    private static boolean takeSoon(ClientPorts ports) throws InterruptedException {
-        for (int waitedMs = 0; waitedMs < TURN_MS; waitedMs++) {
+    private static boolean takeSoon(ClientPorts ports) {
+        long beganNanos = System.nanoTime();
+        while (Clock.msSince(beganNanos) < TURN_MS) {
             if (ports.take()) {
                 return true;
             }
-            Thread.sleep(1);
+            LockSupport.parkNanos(BIND_AGAIN_NANOS);
         }
         return false;
     }
@@ -98,19 +106,18 @@ public final class CompanionMain {
     }
 
     private static void carryOut(
-            LastWill will, ControllerAccess access, Path processFile, ClientPorts ports, Optional<String> known)
+            LastWill will, ControllerLinks controllers, Path processFile, ClientPorts ports, Optional<String> known)
             throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
         long relayMs = will.port().relayMs();
         Optional<String> master = Optional.empty();
-        try (EndReport report = new EndReport(will, access)) {
+        try (EndReport report = new EndReport(will, controllers)) {
             report.send(); // first, for the election waits for it
             say("broker " + will.brokerId() + " of " + will.brokerName() + ", master under epoch " + will.masterEpoch()
                     + ", has ended");
             tellRoleIsOver(will);
-            for (long turn = 0;
-                    Clock.msSince(beganNanos) < Math.max(relayMs, master.isEmpty() ? URGENT_MS : 0);
-                    turn++) {
+            long reportedNanos = beganNanos;
+            while (Clock.msSince(beganNanos) < Math.max(relayMs, master.isEmpty() ? URGENT_MS : 0)) {
                 if (!Files.exists(processFile)) {
                     say("the broker is back, and wants its port");
                     ports.drain(relayMs - Clock.msSince(beganNanos));
@@ -118,23 +125,27 @@ public final class CompanionMain {
                 }
                 Optional<String> now = report.isAnswered() ? report.successor() : known;
                 if (now.isPresent() && !now.equals(master)) {
-                    say("master is " + now.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
                     ports.forwardTo(HostLookup.resolve(now.get()).get(0));
+                    ports.work(ELECTION_TURN_MS); // first, because the first log line of a kind is slow
+                    say("master is " + now.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
                 }
                 master = now;
                 // A client that waits in vain has no time left for another group.
-                boolean successorLikely = Clock.msSince(beganNanos) < PortForwarder.WAIT_MS
+                boolean successorLikely = Clock.msSince(beganNanos) < ELECTION_MS
                         && report.isDispensable().orElse(true);
                 if (relayMs > 0 && (master.isPresent() || successorLikely)) {
                     ports.take();
                 } else {
                     ports.close();
                 }
-                if ((master.isEmpty() && Clock.msSince(beganNanos) < URGENT_MS) || turn % LOOK_AGAIN_TURNS == 0) {
+                boolean urgent = master.isEmpty() && Clock.msSince(beganNanos) < URGENT_MS;
+                if (Clock.msSince(reportedNanos) >= (urgent ? TURN_MS : LOOK_AGAIN_MS)) {
+                    reportedNanos = System.nanoTime();
                     report.send();
                 }
-                ports.work(TURN_MS);
+                ports.work(master.isEmpty() && successorLikely ? ELECTION_TURN_MS : TURN_MS);
             }
+            ports.drain(0);
         }
         say(master.isEmpty() ? "no controller has named another master" : "clients have found the new master by now");
     }

@@ -4,30 +4,57 @@ import io.mqcontroller.it.application.EventRunner;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ReferenceEvent;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.delivery.EventTable;
 import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Measures what the reference application sees of each event. */
 @NullMarked
-record ApplicationFailovers(ReferenceCluster cluster, String title, FailoverTable table) {
-    /** @param endNanos no run begins later */
-    void measure(List<ReferenceEvent> events, int runs, long endNanos) {
-        try (ReferenceApplication application = cluster.startApplication("shop", List.of())) {
+@Command(
+        name = "benchmarks/failover --application",
+        description = "Measures the reference application on three replicas with conf/broker-safe.conf.")
+public final class ApplicationFailovers extends FailoverCommand {
+    @Option(
+            names = "--events",
+            split = ",",
+            paramLabel = "EVENT",
+            description = "Of ${COMPLETION-CANDIDATES}; all by default.")
+    private List<ReferenceEvent> events = List.of(ReferenceEvent.values());
+
+    @Option(names = "--secured", description = "Secures the cluster with mqctl security init.")
+    private boolean secured;
+
+    @Option(names = "--agents", arity = "1", description = "With false, the brokers are unmodified.")
+    private boolean agents = true;
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new ApplicationFailovers()).execute(args));
+    }
+
+    @Override
+    void measure(StringBuilder table) {
+        TestCluster.Builder builder = configured(ReferenceCluster.recommended().agents(agents ? 3 : 0));
+        try (ReferenceCluster cluster =
+                        secured ? ReferenceCluster.startSecured(builder) : ReferenceCluster.startUnsecured(builder);
+                ReferenceApplication application = cluster.startApplication("shop", List.of())) {
             EventRunner runner = new EventRunner(cluster, application);
             try {
                 for (ReferenceEvent event : EnumSet.copyOf(events)) {
-                    for (int run = 0; run < runs && System.nanoTime() - endNanos < 0; run++) {
+                    for (int run = 0; continuesWith(run); run++) {
                         runner.run(event);
                     }
                 }
             } catch (RuntimeException | AssertionError e) {
                 // The cluster may be down, so nothing is awaited. A message that is still pending counts as lost.
-                table.addApplication(
-                        title + ", incomplete", application.checker().reports(runner.windows()));
+                table.append(EventTable.of(application.checker().reports(runner.windows())));
                 throw e;
             }
-            table.addApplication(title, application.finish().reports(runner.windows()));
+            table.append(EventTable.of(application.finish().reports(runner.windows())));
         }
     }
 }

@@ -1,10 +1,13 @@
 package io.mqcontroller.benchmark;
 
+import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
+import io.mqcontroller.it.controller.ControllerKind;
 import io.mqcontroller.it.controller.ControllerNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
@@ -17,12 +20,25 @@ final class LeaderLoss {
     private final ControllerCluster controllers;
     private int groups;
 
-    LeaderLoss(ControllerCluster controllers) {
+    private LeaderLoss(ControllerCluster controllers) {
         this.controllers = controllers;
     }
 
+    static void measure(ControllerKind kind, Map<String, String> configuration, int rounds, Measurements measurements) {
+        TestCluster.Builder builder =
+                TestCluster.of("leader-loss").kind(kind).brokers(0).launcherJvms();
+        configuration.forEach(builder::controllerKey);
+        try (TestCluster cluster = builder.prepare()) {
+            LeaderLoss loss = new LeaderLoss(cluster.controllers());
+            for (int round = 0; round < rounds; round++) {
+                cluster.heal();
+                measurements.add("leader killed: time without a change, ms", false, kind, (double) loss.measureMs());
+            }
+        }
+    }
+
     /** Kills the leader, which stays down; the time from the last change before that to the first one after it. */
-    long measureMs() {
+    private long measureMs() {
         ControllerNode leader = controllers.awaitLeader();
         for (int i = 0; i < CHANGES_BEFORE; i++) {
             awaitChange();

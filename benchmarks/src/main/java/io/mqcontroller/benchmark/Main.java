@@ -45,7 +45,7 @@ public final class Main implements Callable<Integer> {
             names = "--phases",
             split = ",",
             defaultValue = "load,failover,restart",
-            description = "What is measured: ${DEFAULT-VALUE}.")
+            description = "What is measured, of ${COMPLETION-CANDIDATES}: ${DEFAULT-VALUE}.")
     private List<Phase> phases;
 
     @Option(
@@ -87,6 +87,7 @@ public final class Main implements Callable<Integer> {
         WARMING,
         FAILOVER,
         RESTART,
+        LEADER,
         SIZE;
 
         @Override
@@ -137,7 +138,10 @@ public final class Main implements Callable<Integer> {
         if (phases.contains(Phase.SIZE) && kind == ControllerKind.OURS) {
             Size.measure(groups, heartbeatMs, measurements);
         }
-        if (phases.stream().allMatch(phase -> phase == Phase.WARMING || phase == Phase.SIZE)) {
+        if (phases.contains(Phase.LEADER)) {
+            LeaderLoss.measure(kind, configuration, rounds, measurements);
+        }
+        if (phases.stream().allMatch(phase -> phase == Phase.WARMING || phase == Phase.SIZE || phase == Phase.LEADER)) {
             return;
         }
         try (Target target = Target.start(kind, configuration);

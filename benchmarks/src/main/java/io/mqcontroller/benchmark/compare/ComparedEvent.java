@@ -1,6 +1,7 @@
 package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.recovery.Requirement;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -12,7 +13,12 @@ enum ComparedEvent {
     SWITCHOVER("switchover"),
     MASTER_STOPPED("the master stops gracefully"),
     MASTER_KILLED("the master is killed"),
-    MASTER_HANGS("the master hangs");
+    MASTER_HANGS("the master hangs"),
+    MASTER_PARTITIONED("the master is partitioned"),
+    MASTER_WITHOUT_SLAVES("the master is partitioned from its slaves"),
+    MASTER_WITHOUT_CONTROLLERS("the master is partitioned from the controllers"),
+    MASTER_AND_LEADER_KILLED("the master and the leader are killed"),
+    MASTER_KILLED_LEADER_HANGS("the master is killed and the leader hangs");
 
     final String title;
 
@@ -20,7 +26,16 @@ enum ComparedEvent {
         this.title = title;
     }
 
-    boolean changesMaster() {
+    boolean isPartition() {
+        return this == SLAVE_PARTITIONED
+                || EnumSet.range(MASTER_PARTITIONED, MASTER_WITHOUT_CONTROLLERS).contains(this);
+    }
+
+    boolean needsControllers() {
+        return EnumSet.range(MASTER_WITHOUT_SLAVES, MASTER_KILLED_LEADER_HANGS).contains(this);
+    }
+
+    boolean strikesMaster() {
         return switch (this) {
             case SLAVE_HANGS, SLAVE_PARTITIONED, SLAVE_KILLED -> false;
             default -> true;

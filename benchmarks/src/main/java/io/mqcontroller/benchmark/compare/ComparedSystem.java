@@ -5,6 +5,7 @@ import java.util.Locale;
 /** Names the systems that are compared. */
 enum ComparedSystem {
     OURS("mqcontroller with the agent"),
+    UNMODIFIED("mqcontroller without the agent"),
     APACHE("Apache's controller"),
     DLEDGER("DLedger mode");
 

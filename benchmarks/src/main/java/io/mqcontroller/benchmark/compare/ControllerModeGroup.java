@@ -2,8 +2,10 @@ package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
+import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
@@ -44,8 +46,13 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     }
 
     @Override
+    public Optional<ControllerCluster> controllers() {
+        return Optional.of(cluster.servers().controllers());
+    }
+
+    @Override
     public void prepare() {
-        if (isOurs()) {
+        if (hasAgents()) {
             // Loading mqctl takes seconds of CPU time, which would count against the first switchover.
             cluster.mqctl("group", "list");
         }
@@ -53,7 +60,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
 
     @Override
     public Broker awaitHealthy() {
-        if (!isOurs()) {
+        if (!hasAgents()) {
             restartStuckSlavesUntil(brokers().size());
         }
         return cluster.servers()
@@ -81,14 +88,14 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
         });
     }
 
-    private boolean isOurs() {
-        return cluster.servers().controllers().kind().isOurs();
+    private boolean hasAgents() {
+        return brokers().get(0).kind() != BrokerKind.UNMODIFIED;
     }
 
     @Override
     public void awaitContinuesWithout(Broker broker) {
         cluster.awaitContinuesWithout(broker);
-        if (!isOurs()) {
+        if (!hasAgents()) {
             restartStuckSlavesUntil(brokers().size() - 1);
         }
     }
@@ -97,7 +104,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
     public void switchOver(Broker master, Broker successor) throws IOException {
         long id = successor.id().orElseThrow();
         TestCluster servers = cluster.servers();
-        if (isOurs()) {
+        if (hasAgents()) {
             cluster.mqctl("group", "switchover", servers.groupName(), "--to", Long.toString(id));
             return;
         }

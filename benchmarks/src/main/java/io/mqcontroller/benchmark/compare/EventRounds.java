@@ -2,10 +2,12 @@ package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientCrowd;
+import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.CableFault;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.MasterFault;
 import io.mqcontroller.it.fault.Network;
+import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.ManagedProcess;
 import io.mqcontroller.it.recovery.CpuUsage;
 import io.mqcontroller.it.recovery.Disruption;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +78,9 @@ final class EventRounds {
             for (ComparedEvent event : events) {
                 if (System.nanoTime() - endNanos > 0) {
                     return;
+                }
+                if (event.needsControllers() && group.controllers().isEmpty()) {
+                    continue;
                 }
                 String run = column + " " + event + " #" + (round + 1);
                 measure(event, run, prepare(run, settleSeconds), refreshDelayMs(round, options.runs));
@@ -158,11 +164,12 @@ final class EventRounds {
 
     /** A former master restarts, so that each promotion is the first of its process, as most real ones are. */
     private void heal(ComparedEvent event, Broker target, MasterFault fault) throws IOException {
-        if (event != ComparedEvent.SWITCHOVER && target.isRunning()) {
+        ManagedProcess struck = target.process();
+        if (fault instanceof FaultWithLeader || event != ComparedEvent.SWITCHOVER && struck.isRunning()) {
             fault.heal(target);
         }
-        if (target.isRunning() && event.changesMaster() && !options.secondPromotions) {
-            target.process().terminate(120);
+        if (struck.isRunning() && event.strikesMaster() && !options.secondPromotions) {
+            struck.terminate(120);
             restart(target, "after a graceful stop");
         } else if (!target.isRunning()) {
             restart(target, fault == Fault.ENDED ? "after a graceful stop" : "after a kill");
@@ -207,21 +214,32 @@ final class EventRounds {
 
     /** The slaves take turns, because a master is slower to readmit a slave that it has evicted repeatedly. */
     private Broker targetOf(ComparedEvent event, Broker master) {
-        return switch (event) {
-            case SLAVE_HANGS, SLAVE_PARTITIONED, SLAVE_KILLED ->
-                group.allBut(master).get(slaveFaults++ % 2);
-            case SWITCHOVER, MASTER_STOPPED, MASTER_KILLED, MASTER_HANGS -> master;
-        };
+        return event.strikesMaster() ? master : group.allBut(master).get(slaveFaults++ % 2);
     }
 
     /** Waits until the group has reacted to the event, and returns the fault that is to be healed. */
     private MasterFault cause(ComparedEvent event, Broker target) throws IOException {
         return switch (event) {
             case SLAVE_HANGS, MASTER_HANGS -> strike(Fault.FROZEN, target);
-            case SLAVE_PARTITIONED -> {
-                Network hosts = Objects.requireNonNull(network);
-                yield strike(new CableFault(event.toString(), hosts, slave -> hosts.allBut(slave.host())), target);
+            case SLAVE_PARTITIONED, MASTER_PARTITIONED ->
+                strike(partitionFrom(Objects.requireNonNull(network).allBut(target.host())), target);
+            case MASTER_WITHOUT_CONTROLLERS ->
+                strike(
+                        partitionFrom(group.controllers().orElseThrow().nodes().stream()
+                                .map(ControllerNode::host)
+                                .toList()),
+                        target);
+            case MASTER_WITHOUT_SLAVES -> {
+                MasterFault fault = partitionFrom(
+                        group.allBut(target).stream().map(Broker::host).toList());
+                // The settings decide whether the master continues alone, is replaced, or rejects writes.
+                fault.strike(target);
+                yield fault;
             }
+            case MASTER_AND_LEADER_KILLED ->
+                strike(new FaultWithLeader(event.title, group.controllers().orElseThrow(), Fault.KILLED), target);
+            case MASTER_KILLED_LEADER_HANGS ->
+                strike(new FaultWithLeader(event.title, group.controllers().orElseThrow(), Fault.FROZEN), target);
             case SLAVE_KILLED, MASTER_KILLED -> strike(Fault.KILLED, target);
             case SWITCHOVER -> {
                 List<Broker> all = group.brokers();
@@ -234,6 +252,10 @@ final class EventRounds {
                 yield Fault.ENDED;
             }
         };
+    }
+
+    private MasterFault partitionFrom(Collection<Host> hosts) {
+        return new CableFault("partitioned", Objects.requireNonNull(network), broker -> hosts);
     }
 
     private MasterFault strike(MasterFault fault, Broker target) {

@@ -12,6 +12,7 @@ import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Placement;
 import io.mqcontroller.it.process.ProcessLogs;
+import io.mqcontroller.it.process.Product;
 import io.mqcontroller.it.recovery.SteadyLoad;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Option;
 /** Runs {@code benchmarks/failover compare}: starts one cluster per system and size, measures the events, and prints the tables. */
 @Command(
         name = "benchmarks/failover compare",
+        footer = "%nFor other clients, see: benchmarks/failover --application --help, or --grpc --help",
         sortOptions = false,
         usageHelpAutoWidth = true,
         description =
@@ -42,15 +44,16 @@ public final class FailoverComparison implements Callable<Integer> {
             names = "--systems",
             split = ",",
             paramLabel = "SYSTEM",
-            description = "Of ${COMPLETION-CANDIDATES}; all by default.")
-    private List<ComparedSystem> systems = List.of(ComparedSystem.values());
+            description = "Of ${COMPLETION-CANDIDATES}; all but unmodified by default.")
+    private List<ComparedSystem> systems = List.of(ComparedSystem.OURS, ComparedSystem.APACHE, ComparedSystem.DLEDGER);
 
     @Option(
             names = "--events",
             split = ",",
             paramLabel = "EVENT",
-            description = "Of ${COMPLETION-CANDIDATES}; all by default. The partition needs root.")
-    private List<ComparedEvent> events = List.of(ComparedEvent.values());
+            description = "Of ${COMPLETION-CANDIDATES}; by default those up to master-hangs. Partitions need root.")
+    private List<ComparedEvent> events =
+            List.copyOf(EnumSet.range(ComparedEvent.SLAVE_HANGS, ComparedEvent.MASTER_HANGS));
 
     @Option(
             names = "--sizes",
@@ -96,6 +99,12 @@ public final class FailoverComparison implements Callable<Integer> {
 
     @CommandLine.Mixin
     private RoundOptions rounds = new RoundOptions();
+
+    @Option(
+            names = "--product",
+            paramLabel = "DIRECTORY",
+            description = "Measures another release instead: its unpacked archive, or a checkout that was built.")
+    private @Nullable Path product;
 
     @Option(names = "--idle", description = "Also measures the CPU and the memory of idle replicas.")
     private boolean idle;
@@ -154,13 +163,16 @@ public final class FailoverComparison implements Callable<Integer> {
         }
         releases.forEach(Checkout::rocketMqJars);
         Files.createDirectories(out.toAbsolutePath().getParent());
+        if (product != null) {
+            System.setProperty(Product.PROPERTY, product.toAbsolutePath().toString());
+        }
         if (classArchives) {
             StartupArchives.use();
         }
         DisruptionTable table = new DisruptionTable();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(table)));
         boolean passed = true;
-        try (Network network = events.contains(ComparedEvent.SLAVE_PARTITIONED) ? Network.open() : null) {
+        try (Network network = events.stream().anyMatch(ComparedEvent::isPartition) ? Network.open() : null) {
             for (ComparedSystem system : EnumSet.copyOf(systems)) {
                 for (ComparedSize size : EnumSet.copyOf(sizes)) {
                     if (system != ComparedSystem.DLEDGER || size == ComparedSize.NEW) {
@@ -279,6 +291,9 @@ public final class FailoverComparison implements Callable<Integer> {
         return switch (column.system()) {
             // Each run stands for an isolated fault, not for a flapping group.
             case OURS -> startControlled(builder.controllerKey("flappingBackoffMaxSeconds", "0"), column);
+            case UNMODIFIED ->
+                startControlled(
+                        builder.controllerKey("flappingBackoffMaxSeconds", "0").agents(0), column);
             case APACHE ->
                 startControlled(builder.kind(ControllerKind.APACHE_DLEDGER).agents(0), column);
             case DLEDGER -> new DledgerGroup(placement, keys);

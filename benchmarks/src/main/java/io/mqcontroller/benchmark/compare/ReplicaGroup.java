@@ -2,6 +2,7 @@ package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.DriverLauncher;
+import io.mqcontroller.it.controller.ControllerCluster;
 import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,10 @@ interface ReplicaGroup extends AutoCloseable {
 
     /** Empty without controllers, and while they have no leader. */
     Optional<GroupView> view();
+
+    default Optional<ControllerCluster> controllers() {
+        return Optional.empty();
+    }
 
     default DriverLauncher driver() {
         return new DriverLauncher(folder(), nameServer(), clientOptions());

@@ -13,9 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -199,19 +196,7 @@ public final class Broker implements AutoCloseable {
 
     /** Whether this text is in its log, of this start or one before. */
     public boolean hasLogged(String text) {
-        return lastLogged(text).isPresent();
-    }
-
-    /** How long ago it last loaded its store, within a day; empty under the launchers of releases that log elsewhere. */
-    public Optional<Duration> sinceStoreWasLoaded() {
-        LocalTime now = LocalTime.now(ZoneId.systemDefault());
-        return lastLogged("message store recover end")
-                .map(line -> Duration.between(LocalTime.parse(line.substring(0, line.indexOf(' '))), now))
-                .map(since -> since.isNegative() ? since.plusDays(1) : since);
-    }
-
-    private Optional<String> lastLogged(String text) {
-        return log.lines().stream().filter(line -> line.contains(text)).reduce((earlier, later) -> later);
+        return log.lines().stream().anyMatch(line -> line.contains(text));
     }
 
     /** Last lines of its controller-related log and of its output. */

@@ -1,4 +1,4 @@
-package io.mqcontroller.benchmark;
+package io.mqcontroller.benchmark.compare;
 
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.controller.ControllerCluster;
@@ -6,7 +6,7 @@ import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.fault.Fault;
 import io.mqcontroller.it.fault.MasterFault;
 
-/** A master is killed, and right before it something happens to the controller that leads. */
+/** Kills a master right after the controllers' leader has been killed or frozen. */
 final class FaultWithLeader implements MasterFault {
     private final String label;
     private final ControllerCluster controllers;

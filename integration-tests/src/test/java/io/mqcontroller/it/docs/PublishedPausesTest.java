@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that the READMEs quote the table in {@code docs/failover.md}: an event's medians at the light and the heavy load. */
+/** Checks that the READMEs quote the first table in {@code docs/failover.md}: an event's medians at the light and the heavy load. */
 class PublishedPausesTest {
     private static final Pattern DECIMAL = Pattern.compile("\\d+\\.\\d+");
 
@@ -31,8 +31,12 @@ class PublishedPausesTest {
                     """)
     void aRowOfTheReadmeHasTheMeasuredFigures(String event, String column, String english, String chinese)
             throws IOException {
-        int index = rows("docs/failover.md", "event").get(0).indexOf(column);
-        List<String> measured = rows("docs/failover.md", event).stream()
+        List<String> table = lines("docs/failover.md").stream()
+                .dropWhile(line -> !line.startsWith("| event |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .toList();
+        int index = rows(table, "event").get(0).indexOf(column);
+        List<String> measured = rows(table, event).stream()
                 .map(row -> new BigDecimal(row.get(index)).setScale(1, RoundingMode.HALF_UP))
                 .map(BigDecimal::toString)
                 .toList();
@@ -42,15 +46,19 @@ class PublishedPausesTest {
     }
 
     private static List<String> figuresWithTheAgent(String page, String label) throws IOException {
-        List<String> row = rows(page, label).get(0);
+        List<String> row = rows(lines(page), label).get(0);
         return DECIMAL.matcher(row.get(row.size() - 1))
                 .results()
                 .map(MatchResult::group)
                 .toList();
     }
 
-    private static List<List<String>> rows(String page, String firstCell) throws IOException {
-        return Files.readAllLines(Checkout.root().resolve(page)).stream()
+    private static List<String> lines(String page) throws IOException {
+        return Files.readAllLines(Checkout.root().resolve(page));
+    }
+
+    private static List<List<String>> rows(List<String> lines, String firstCell) {
+        return lines.stream()
                 .filter(line -> line.startsWith("| " + firstCell + " |"))
                 .map(line -> Stream.of(line.substring(1).split("\\|"))
                         .map(String::strip)

@@ -77,10 +77,6 @@ public final class SteadyLoad implements AutoCloseable {
             sendSteadilyAt(rate);
         }
         sendSteadilyAt(clients.rate());
-        if (sends().stream().noneMatch(Send::isAcknowledged)) {
-            throw new IllegalStateException(
-                    "no send is acknowledged:\n" + process().tail(10));
-        }
         awaitDelivery(nowMs, System.currentTimeMillis() + REFRESH_INTERVAL_MS);
     }
 
@@ -110,6 +106,10 @@ public final class SteadyLoad implements AutoCloseable {
         process().input("RATE " + rate);
         long nowMs = System.currentTimeMillis();
         awaitSteady(nowMs, 2, nowMs + 15_000);
+        if (sends().stream().noneMatch(Send::isAcknowledged)) {
+            throw new IllegalStateException(
+                    "no send is acknowledged:\n" + process().tail(10));
+        }
     }
 
     /** Refreshes the routes until they name this master, and sets the time until the next refresh. */

@@ -331,7 +331,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     public void prepare(AgentAction.Prepare action) {
         boolean troubled = !simulation.isHealed()
                 && simulation.plan().switchOverEveryMs() + simulation.plan().stopEveryMs() > 0
-                && broker.chance.permille(200);
+                && broker.chance.permille(300);
         String failure = troubled && broker.chance.permille(500) ? "by the plan" : "";
         broker.after(broker.chance.between(100, troubled && failure.isEmpty() ? 10_000_000 : 100_000), () -> {
             simulation.count(Counter.PREPARED);

@@ -408,7 +408,8 @@ final class FaultInjector {
     private void makeUnfit() {
         SimBroker broker = anyBroker();
         broker.suffers("its store can't be written");
-        simulation.time().after(lastingUs(), () -> broker.suffers(""));
+        // A master is replaced only if the fault outlasts a heartbeat and its lease.
+        simulation.time().after(chance.oneOf(0L, 3_000_000L) + lastingUs(), () -> broker.suffers(""));
     }
 
     /** Cuts a process off from some or all others, one way or both. */

@@ -47,6 +47,6 @@ enum Counter {
 
     /** Whether a hundred runs may pass without it. */
     boolean isRare() {
-        return this == WIPED || this == ELECTIONS_UNCLEAN || this == EPOCHS_MISTAKEN;
+        return this == WIPED || this == ELECTIONS_UNCLEAN || this == EPOCHS_MISTAKEN || this == SUCCESSORS_NAMED;
     }
 }

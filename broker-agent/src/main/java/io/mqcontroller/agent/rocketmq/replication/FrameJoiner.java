@@ -40,7 +40,9 @@ final class FrameJoiner extends HAWriter {
             return true;
         }
         long written = part == header ? channel.write(header) : channel.write(new ByteBuffer[] {header, part});
-        hooks.forEach(hook -> hook.afterWrite((int) written));
+        for (HAWriteHook hook : hooks) {
+            hook.afterWrite((int) written);
+        }
         return !part.hasRemaining();
     }
 }

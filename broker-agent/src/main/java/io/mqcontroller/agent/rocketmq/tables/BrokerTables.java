@@ -14,9 +14,11 @@ import io.mqcontroller.agent.tables.SlaveRoster;
 import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableReplica;
+import io.mqcontroller.agent.tables.TableWarmUp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -95,6 +96,17 @@ public final class BrokerTables implements ReplicatedState {
         durableTopics = new DurableTopics(broker.getTopicConfigManager(), topics);
         // The journals keep what a failed flush has not written.
         flushes.start(this::flush, failure -> {});
+        SpareThreads.run("mqagent-warm-up-tables", this::warmUp);
+    }
+
+    private void warmUp() {
+        try {
+            TableWarmUp.run(answers);
+        } catch (Exception e) {
+            LOG.info(
+                    "agent: the warm-up of tables ended early, so the first role change may be slower: {}",
+                    e.toString());
+        }
     }
 
     /** Adds a table to those that slaves replicate and a switchover waits for. To be called before the broker's first role. */
@@ -260,24 +272,36 @@ public final class BrokerTables implements ReplicatedState {
 
     @Override
     public void handOver() {
-        feeds().forEach(TableFeed::handOver);
+        for (TableFeed feed : feeds()) {
+            feed.handOver();
+        }
         server.handOver();
     }
 
     /** A slave without an agent like this one is not waited for. */
     @Override
     public boolean isHandedOverTo(long brokerId) {
-        return server.has(brokerId) && feeds().allMatch(feed -> feed.hasHandOver(brokerId));
+        boolean has = server.has(brokerId);
+        for (TableFeed feed : feeds()) {
+            has &= feed.hasHandOver(brokerId);
+        }
+        return has;
     }
 
     /** How long this slave has lacked a change that a client has waited for. Does not block. */
     public long lagMs(long brokerId) {
-        return feeds().mapToLong(feed -> feed.lagMs(brokerId)).max().orElse(0);
+        long lagMs = 0;
+        for (TableFeed feed : feeds()) {
+            lagMs = Math.max(lagMs, feed.lagMs(brokerId));
+        }
+        return lagMs;
     }
 
     /** Confirms the changes that have waited only for a former member. Does not block. */
     public void onMembersChanged() {
-        feeds().forEach(TableFeed::recheck);
+        for (TableFeed feed : feeds()) {
+            feed.recheck();
+        }
     }
 
     /** A slave may join if it has every confirmed change. Later changes wait for it. */
@@ -288,16 +312,31 @@ public final class BrokerTables implements ReplicatedState {
         if (slave.learner() || slave.member()) {
             return true;
         }
-        if (!feeds().allMatch(feed -> feed.keepsUp(brokerId))) {
-            return false;
+        for (TableFeed feed : feeds()) {
+            if (!feed.keepsUp(brokerId)) {
+                return false;
+            }
         }
         // In this order, so that no change is confirmed without the slave after the check.
         slaves.onAdmission(brokerId);
-        return feeds().allMatch(feed -> feed.hasPromised(brokerId));
+        for (TableFeed feed : feeds()) {
+            if (!feed.hasPromised(brokerId)) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private Stream<TableFeed> feeds() {
-        return tables.stream().flatMap(table -> table.feed().stream());
+    /** Its callers use loops: the JVM would link each lambda during the first promotion, on the agent's thread. */
+    private List<TableFeed> feeds() {
+        List<TableFeed> feeds = new ArrayList<>();
+        for (ReplicatedTable table : tables) {
+            Optional<TableFeed> feed = table.feed();
+            if (feed.isPresent()) {
+                feeds.add(feed.get());
+            }
+        }
+        return feeds;
     }
 
     public synchronized void close() {

@@ -73,7 +73,9 @@ final class MetadataSync implements OffsetFollower.OtherTables {
 
     /** Nothing is changed after the return. */
     void end() {
-        tables.values().forEach(TableFollower::end);
+        for (TableFollower table : tables.values()) {
+            table.end();
+        }
         topicRefresh.close();
         offsets.end();
         timerMetrics.end();

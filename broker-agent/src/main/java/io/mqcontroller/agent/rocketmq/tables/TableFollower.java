@@ -66,7 +66,9 @@ final class TableFollower {
         loop.end();
         term.end();
         poll.cancel(false);
-        waiting.forEach(done -> done.cancel(false));
+        for (CompletableFuture<Void> done : waiting) {
+            done.cancel(false);
+        }
     }
 
     /** Whether the table was once equal to this master's. */

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ class SecuredUpgradeIT {
 
     /** Each build hands over to the other twice: with a third replica of the successor's build, and with one of its own. */
     @Test
+    @Tag("exclusive")
     void aGroupOfBothBuildsSwitchesOverInBothDirections() {
         TestCluster.Builder builder =
                 ReferenceCluster.recommended().controllers(1).longTimeouts();

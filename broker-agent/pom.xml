@@ -122,6 +122,7 @@
             <!-- classfile: Apache's classes carry annotations whose jars are left out. -->
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-Werror</arg>
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>${error.prone}</arg>

@@ -7,10 +7,6 @@ import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.WritePermit;
-import java.lang.reflect.Proxy;
-import java.util.List;
-import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.remoting.RemotingServer;
 
 /** Hands the role and the clients of a broker that stops gracefully over to the next master. */
 final class OrderlyStop {
@@ -47,41 +43,5 @@ final class OrderlyStop {
         if (hasSuccessor) {
             routes.begin().join();
         }
-    }
-
-    /**
-     * Closes the store without waiting for the ports, because the process may be killed soon. The ports of a former master stay open
-     * until its clients have found the next one.
-     */
-    static void closeStore(RequestRouting routing, ClientForwarding forwarding, Runnable closeStore) {
-        BrokerController broker = routing.broker();
-        if (forwarding.isStopping()) {
-            routing.outliveStore();
-        }
-        // RocketMQ closes its ports before anything else, so it gets stand-ins to close.
-        List<RemotingServer> ports = List.of(broker.getRemotingServer(), broker.getFastRemotingServer());
-        broker.setRemotingServer(closedPort());
-        broker.setFastRemotingServer(closedPort());
-        Runnable closePorts = () -> ports.forEach(RemotingServer::shutdown);
-        if (!forwarding.isStopping()) {
-            BrokerAgent.daemons("mqagent-ports").newThread(closePorts).start();
-            closeStore.run();
-            return;
-        }
-        try {
-            closeStore.run();
-            forwarding.awaitClientsGone();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            closePorts.run();
-        }
-    }
-
-    private static RemotingServer closedPort() {
-        return (RemotingServer) Proxy.newProxyInstance(
-                RemotingServer.class.getClassLoader(),
-                new Class<?>[] {RemotingServer.class},
-                (proxy, method, arguments) -> null);
     }
 }

@@ -267,7 +267,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     private boolean isCommitted() {
         return (!storeConfig.isAllAckInSyncStateSet() || replication.committedOffset() >= end())
-                && (!store.isSyncDiskFlush() || store.getFlushedWhere() >= end());
+                && (!store.isSyncDiskFlush() || store.getFlushedWhere() >= end())
+                && forwarding.hasAnsweredStoredSends();
     }
 
     private void flush() {

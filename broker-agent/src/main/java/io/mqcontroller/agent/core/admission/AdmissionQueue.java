@@ -204,6 +204,11 @@ public final class AdmissionQueue<R extends ClientRequest> {
         return !lanes.isEmpty() && availability != Availability.WRITABLE && availability != Availability.FORWARDING;
     }
 
+    public boolean isServingSends() {
+        return unfinished.values().stream()
+                .anyMatch(entry -> entry.state == Verdict.SERVE && entry.request.type() == Type.SEND);
+    }
+
     public int unfinishedSends() {
         return unfinishedSends;
     }

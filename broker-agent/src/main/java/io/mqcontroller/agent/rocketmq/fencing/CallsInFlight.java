@@ -33,7 +33,7 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
     private final Map<Integer, Queue<Consumer<RemotingCommand>>> calls = new HashMap<>();
 
     private final Set<Integer> expectingSecondResponse = new LinkedHashSet<>();
-    private ChannelFuture lastWrite;
+    private volatile ChannelFuture lastWrite;
 
     private CallsInFlight(Channel channel) {
         lastWrite = channel.newSucceededFuture();
@@ -56,6 +56,10 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
     /** Whether every request with a deadline has its response in the socket. Long polls and lookups do not count. */
     public static boolean isIdle(Channel channel) {
         return of(channel).hasNone();
+    }
+
+    public static boolean hasWrittenResponses(Channel channel) {
+        return of(channel).lastWrite.isDone();
     }
 
     /** The Java client opens a connection for each call that a close fails. */

@@ -147,7 +147,18 @@ public final class ClientForwarding {
 
     /** Opens the clients' connections to the successor while this master still writes. Does not wait. A cancellation ends the work. */
     public CompletableFuture<Void> prepare(String successorAddress) {
-        return new Preconnection(forwarder, sessions.clients(), successorAddress, sweeper).start();
+        if (relayMs == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long othersUntilMs = nowMs.getAsLong() + Preconnection.OTHERS_WITHIN_MS;
+        return new Preconnection(
+                        forwarder, sessions.clients(() -> nowMs.getAsLong() < othersUntilMs), successorAddress, sweeper)
+                .start();
+    }
+
+    /** Whether each send that this broker has stored has its response in the socket. A response needs the permit until then. */
+    public boolean hasAnsweredStoredSends() {
+        return !admission.isServingSends() && sessions.haveProducersTheirResponses();
     }
 
     /** To be called when the agent learns of an election, before the role switch. Does not wait. */

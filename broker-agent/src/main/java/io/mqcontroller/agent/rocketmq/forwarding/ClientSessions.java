@@ -1,9 +1,11 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -60,13 +63,18 @@ final class ClientSessions {
         }
     }
 
-    /** The connected clients, producers first. */
-    List<ChannelHandlerContext> clients() {
+    /** The connected producers, and then other clients for as long as they are wanted. */
+    Iterator<ChannelHandlerContext> clients(BooleanSupplier wantsOthers) {
         return Stream.concat(
-                        producers.values().stream(),
-                        heartbeats.values().stream().map(Heartbeat::client))
-                .distinct()
-                .toList();
+                        List.copyOf(producers.values()).stream(),
+                        List.copyOf(heartbeats.values()).stream()
+                                .map(Heartbeat::client)
+                                .takeWhile(client -> wantsOthers.getAsBoolean()))
+                .iterator();
+    }
+
+    boolean haveProducersTheirResponses() {
+        return producers.keySet().stream().allMatch(CallsInFlight::hasWrittenResponses);
     }
 
     /** Takes a heartbeat or a deregistration that this broker serves. */

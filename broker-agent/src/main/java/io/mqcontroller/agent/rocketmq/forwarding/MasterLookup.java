@@ -24,7 +24,7 @@ final class MasterLookup {
     private final BooleanSupplier stopping;
     private final Executor thread = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-master-lookup"));
 
-    private Optional<String> elected = Optional.empty();
+    private Optional<String> known = Optional.empty();
     private CompletableFuture<Optional<String>> listed = CompletableFuture.completedFuture(Optional.empty());
     private boolean doubted;
     private long lookedUpNanos = System.nanoTime();
@@ -37,7 +37,7 @@ final class MasterLookup {
 
     /** @param master empty if this broker was elected */
     synchronized void onElection(Optional<String> master) {
-        elected = master;
+        known = master;
         listed = CompletableFuture.completedFuture(Optional.empty());
         doubted = false;
     }
@@ -54,8 +54,7 @@ final class MasterLookup {
     }
 
     private synchronized Optional<String> lastKnown() {
-        Optional<String> known =
-                doubted ? elected : listed.getNow(Optional.empty()).or(() -> elected);
+        known = listed.getNow(Optional.empty()).or(() -> known);
         if ((doubted || known.isEmpty()) && listed.isDone() && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
             doubted = false;
             lookedUpNanos = System.nanoTime();

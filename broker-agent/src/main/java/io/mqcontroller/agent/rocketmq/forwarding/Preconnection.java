@@ -2,7 +2,6 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Iterator;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
@@ -10,7 +9,10 @@ import org.jspecify.annotations.NullMarked;
 /** Opens the forwarding connections of a master's clients before it pauses writes. Only a few open at a time, so that sends keep the CPU. */
 @NullMarked
 final class Preconnection {
-    static final int MAX_CONCURRENT = 2;
+    static final int MAX_CONCURRENT = 4;
+
+    /** Other clients than producers are worth no longer wait. They connect after the role change, when their session is copied. */
+    static final long OTHERS_WITHIN_MS = 2_000;
 
     private final Forwarder forwarder;
     private final String successor;
@@ -20,9 +22,9 @@ final class Preconnection {
     private int opening;
 
     /** @param thread a single one, which may wait for the name service */
-    Preconnection(Forwarder forwarder, List<ChannelHandlerContext> clients, String successor, Executor thread) {
+    Preconnection(Forwarder forwarder, Iterator<ChannelHandlerContext> clients, String successor, Executor thread) {
         this.forwarder = forwarder;
-        this.clients = clients.iterator();
+        this.clients = clients;
         this.successor = successor;
         this.thread = thread;
     }
@@ -34,7 +36,7 @@ final class Preconnection {
     }
 
     private void openMore() {
-        while (!done.isDone() && clients.hasNext() && opening < MAX_CONCURRENT) {
+        while (!done.isDone() && opening < MAX_CONCURRENT && clients.hasNext()) {
             ChannelHandlerContext client = clients.next();
             opening++;
             forwarder

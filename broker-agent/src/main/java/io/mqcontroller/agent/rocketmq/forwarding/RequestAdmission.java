@@ -105,6 +105,10 @@ public final class RequestAdmission {
         return queue.isEmpty();
     }
 
+    synchronized boolean isServingSends() {
+        return queue.isServingSends();
+    }
+
     synchronized int unfinishedSends() {
         return queue.unfinishedSends();
     }

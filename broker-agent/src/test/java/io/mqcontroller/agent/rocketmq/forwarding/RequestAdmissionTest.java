@@ -34,7 +34,7 @@ class RequestAdmissionTest extends RoutingFixture {
         respondsHere = false;
         RemotingCommand stored = arrive(send("a"));
         next(servedHere);
-        assertFalse(CallsInFlight.isIdle(client.channel()));
+        assertFalse(CallsInFlight.isIdle(client.channel()) || forwarding.hasAnsweredStoredSends());
         nowMs.set(2_500);
         assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
         WriteAnswers.send(client, stored, RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null));

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -336,6 +337,14 @@ class RequestRouterTest extends RoutingFixture {
         }
         prepared.get();
         assertTrue(forwarded.isEmpty());
+
+        CompletableFuture<Void> slow = forwarding.prepare(MASTER);
+        await().until(() -> connecting.size() == Preconnection.MAX_CONCURRENT);
+        nowMs.set(Preconnection.OTHERS_WITHIN_MS);
+        for (int i = 0; i < Preconnection.MAX_CONCURRENT; i++) {
+            next(connecting).complete(null);
+        }
+        slow.get(60, TimeUnit.SECONDS);
 
         CompletableFuture<Void> unreachable = forwarding.prepare(MASTER);
         next(connecting).completeExceptionally(new Forwarder.NotSentException("cannot connect"));

@@ -24,8 +24,8 @@ public final class PortForwarder implements AutoCloseable {
     /** Clients wait this long for a response. */
     private static final long CALL_MS = 3_000;
 
-    /** How long a connection waits for the address. The rest of a call is left for the TLS handshake and the new master's hold of 2 s. */
-    private static final long HOLD_MS = 800;
+    /** How long a connection waits for the address. It covers an election of the leader too, and leaves a second for the promotion. */
+    private static final long HOLD_MS = 2_000;
 
     /** At the end of a drain, the silence after a response that counts as a pause between calls. It shrinks to 0 for busy clients. */
     private static final long PAUSE_MS = 50;

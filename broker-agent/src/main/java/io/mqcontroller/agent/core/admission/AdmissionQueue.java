@@ -220,7 +220,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         } else if (request.type() == Type.OTHER) {
             return Verdict.SERVE;
         } else if (isOverdue(entry)) {
-            return rejection();
+            return expiry(entry);
         } else if (availability == Availability.WRITABLE
                 || (availability == Availability.BELOW_MINIMUM && request.type() == Type.TRANSACTION_END)) {
             return Verdict.SERVE;
@@ -240,6 +240,12 @@ public final class AdmissionQueue<R extends ClientRequest> {
             return failsFast(entry) ? rejection() : Verdict.HOLD;
         }
         return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
+    }
+
+    /** While a known master takes requests, one that runs out of time shows a backlog and no outage. */
+    private Verdict expiry(Entry entry) {
+        boolean refused = entry.retryAtMs > entry.arrivedMs;
+        return availability == Availability.FORWARDING && !refused && !outage ? Verdict.REJECT_OVERLOADED : rejection();
     }
 
     private Verdict rejection() {
@@ -262,7 +268,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         sweepDueMs = nowMs + SWEEP_MS;
         for (Entry entry : List.copyOf(unfinished.values())) {
             if (isOverdue(entry)) {
-                end(entry, entry.state == Verdict.HOLD ? rejection() : Verdict.TIME_OUT);
+                end(entry, entry.state == Verdict.HOLD ? expiry(entry) : Verdict.TIME_OUT);
             }
         }
         for (Lane lane : List.copyOf(lanes.values())) {

@@ -47,7 +47,7 @@ public final class RequestAdmission {
     private final Deadlines deadlines = new Deadlines();
     private final int threadCount;
     private final ExecutorService threads;
-    private final Thread timer = BrokerAgent.daemons("mqagent-admission").newThread(AgentFailure.ifEnds(this::poll));
+    private final Thread timer = BrokerAgent.daemons("mqagent-deadlines").newThread(AgentFailure.ifEnds(this::poll));
     private volatile long pollMs = IDLE_POLL_MS;
 
     /** One run of a request's task. */

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ final class EventRounds {
         Broker master = group.awaitHealthy();
         Broker target = targetOf(event, master);
         load.routeTo(master, refreshDelayMs);
-        try (PhaseWatch watch = new PhaseWatch(group::view)) {
+        try (PhaseWatch watch = new PhaseWatch(options.phases ? group::view : Optional::empty)) {
             long struckMs = System.currentTimeMillis();
             print(
                     struckMs,

@@ -29,4 +29,7 @@ final class RoundOptions {
             names = "--second-promotions",
             description = "Makes each process master before an event, and restarts none after a switchover.")
     boolean secondPromotions;
+
+    @Option(names = "--phases", description = "Splits each pause into phases. The polling lengthens it.")
+    boolean phases;
 }

@@ -433,7 +433,11 @@ final class AgentAssembly {
         losses.start();
         agent.start();
         BrokerAgent.daemons("mqagent-warm-up")
-                .newThread(new PromotionWarmUp(broker.getBrokerOuterAPI(), ownAddress.get(), logOf(ownAddress.get())))
+                .newThread(new PromotionWarmUp(
+                        broker.getBrokerOuterAPI(),
+                        ownAddress.get(),
+                        logOf(ownAddress.get()),
+                        broker.getNettyClientConfig().isUseTLS()))
                 .start();
 
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});

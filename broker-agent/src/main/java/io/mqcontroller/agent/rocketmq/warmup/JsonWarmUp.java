@@ -22,6 +22,8 @@ final class JsonWarmUp {
             "remoting.protocol.body.QueryAssignmentRequestBody",
             "remoting.protocol.body.QueryAssignmentResponseBody",
             "remoting.protocol.header.GetConsumerListByGroupResponseBody",
+            "remoting.protocol.route.TopicRouteData",
+            "remoting.protocol.route.QueueData",
             "remoting.protocol.heartbeat.HeartbeatData",
             "remoting.protocol.heartbeat.ConsumerData",
             "remoting.protocol.heartbeat.ProducerData",

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.warmup;
 
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.peers.Peer;
 import org.apache.rocketmq.broker.out.BrokerOuterAPI;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,7 +13,10 @@ import org.jspecify.annotations.NullMarked;
  * @param ownLog this broker's commit log, read through its port
  */
 @NullMarked
-public record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLog) implements Runnable {
+public record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLog, boolean secured)
+        implements Runnable {
+    private static final long TIMEOUT_MS = 10_000;
+
     @Override
     public void run() {
         try {
@@ -20,7 +24,12 @@ public record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLo
             ownLog.leads();
             client.getAllDelayOffset(ownAddress);
             ownLog.epochs();
-            SendWarmUp.run();
+            ownLog.holds(0, new byte[1]);
+            RequestWarmUp.initializeClasses();
+            ownLog.outline();
+            if (secured) {
+                RequestWarmUp.run(new Peer(client.getRemotingClient(), ownAddress, TIMEOUT_MS));
+            }
         } catch (Exception e) {
             new BrokerLog().info("the warm-up ended early, so the first promotion may be slower: " + e);
         }

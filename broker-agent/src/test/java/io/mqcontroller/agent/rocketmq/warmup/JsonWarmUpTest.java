@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.warmup;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.jspecify.annotations.NullMarked;
@@ -10,6 +11,11 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @Tag("stores")
 class JsonWarmUpTest {
+    @Test
+    void theClassesOfASendExist() {
+        assertDoesNotThrow(RequestWarmUp::initializeClasses);
+    }
+
     @Test
     void everyTypeIsDecodedAndEncodedAsAnObject() throws ClassNotFoundException {
         for (String type : JsonWarmUp.TYPES) {

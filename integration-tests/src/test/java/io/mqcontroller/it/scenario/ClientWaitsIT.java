@@ -27,7 +27,8 @@ class ClientWaitsIT extends ClusterScenario {
                 .recommended()
                 .longTimeouts()
                 .controllers(1)
-                .brokerKey("haStragglerMillis", "1000")
+                // The default. Clients wait only a second for a lock.
+                .brokerKey("haStragglerMillis", "400")
                 .brokerKey("relaySendsAtStopMillis", "600000"));
     }
 

@@ -48,6 +48,7 @@ class ReplicatedStatesTest {
         states.leaveRole();
         states.beforeLead();
         states.lead();
+        states.afterLead();
         states.beforeFollow(role);
         states.follow(role);
         states.truncate(7, () -> truncations.add("inside " + calls.get("truncate")));

@@ -87,7 +87,7 @@ public final class ClientForwarding {
     }
 
     void onSend(ChannelHandlerContext client) {
-        sessions.onSend(client);
+        sessions.onSend(client, nowMs.getAsLong());
     }
 
     CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write) {
@@ -152,7 +152,10 @@ public final class ClientForwarding {
         }
         long othersUntilMs = nowMs.getAsLong() + Preconnection.OTHERS_WITHIN_MS;
         return new Preconnection(
-                        forwarder, sessions.clients(() -> nowMs.getAsLong() < othersUntilMs), successorAddress, sweeper)
+                        forwarder,
+                        sessions.clients(nowMs.getAsLong(), () -> nowMs.getAsLong() < othersUntilMs),
+                        successorAddress,
+                        sweeper)
                 .start();
     }
 

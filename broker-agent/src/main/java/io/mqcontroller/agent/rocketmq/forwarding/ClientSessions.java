@@ -38,6 +38,9 @@ final class ClientSessions {
 
     private static final long MAX_REST_MS = 250;
 
+    /** After a reset, the Java clients 5.4.0 to 5.5.1 leave hundreds of connections open that they never use again. */
+    private static final long ACTIVE_PRODUCER_MS = 15_000;
+
     private final Relay relay;
     private final IntSupplier waitingSends;
     private final Map<Channel, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
@@ -45,7 +48,9 @@ final class ClientSessions {
     private final Semaphore copySlots = new Semaphore(MAX_CONCURRENT_COPIES);
     private final Map<Channel, Heartbeat> heartbeats = new ConcurrentHashMap<>();
 
-    private final Map<Channel, ChannelHandlerContext> producers = new ConcurrentHashMap<>();
+    private final Map<Channel, LastSend> producers = new ConcurrentHashMap<>();
+
+    private record LastSend(ChannelHandlerContext client, long atMs) {}
 
     /** @param group the first of the client's consumer groups; empty for a producer */
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request, String group) {}
@@ -56,17 +61,19 @@ final class ClientSessions {
     }
 
     /** A producer can send long before its first heartbeat. */
-    void onSend(ChannelHandlerContext client) {
+    void onSend(ChannelHandlerContext client, long nowMs) {
         Channel channel = client.channel();
-        if (!producers.containsKey(channel) && producers.put(channel, client) == null) {
+        if (producers.put(channel, new LastSend(client, nowMs)) == null) {
             channel.closeFuture().addListener(closed -> producers.remove(channel));
         }
     }
 
-    /** The connected producers, and then other clients for as long as they are wanted. */
-    Iterator<ChannelHandlerContext> clients(BooleanSupplier wantsOthers) {
+    /** The active producers, and then other clients for as long as they are wanted. */
+    Iterator<ChannelHandlerContext> clients(long nowMs, BooleanSupplier wantsOthers) {
         return Stream.concat(
-                        List.copyOf(producers.values()).stream(),
+                        List.copyOf(producers.values()).stream()
+                                .filter(last -> nowMs - last.atMs() < ACTIVE_PRODUCER_MS)
+                                .map(LastSend::client),
                         List.copyOf(heartbeats.values()).stream()
                                 .map(Heartbeat::client)
                                 .takeWhile(client -> wantsOthers.getAsBoolean()))

@@ -10,6 +10,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -96,5 +97,18 @@ class RequestAdmissionTest extends RoutingFixture {
         assertEquals(
                 "in-sync replicas not enough: 1 of minInSyncReplicas=2; nothing was stored",
                 next(responses).getRemark());
+    }
+
+    @Test
+    void aPreparationSkipsTheConnectionsThatAProducerHasAbandoned() throws Exception {
+        assertEquals(ResponseCode.SUCCESS, codeFor(send("a")));
+        CompletableFuture<Void> whileSending = forwarding.prepare(MASTER);
+        next(connecting).complete(null);
+        whileSending.get();
+
+        nowMs.set(20_000);
+        CompletableFuture<Void> later = forwarding.prepare(MASTER);
+        await().until(() -> later.isDone() || !connecting.isEmpty());
+        assertTrue(connecting.isEmpty());
     }
 }

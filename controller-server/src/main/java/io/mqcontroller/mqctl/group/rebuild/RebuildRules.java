@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group.rebuild;
 
+import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.mqctl.group.GroupReports;
@@ -44,6 +45,9 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
             return Optional.of("the master's commit log begins after unconsumed messages");
         } else if (!master.getUnfit().isEmpty() || master.getLogComparison().getState() == LogState.LOG_DAMAGED) {
             return Optional.of("the master's store is not intact");
+        } else if (RejectedHistory.isRejection(replica.getUnfit()) && group.getSyncStateSetCount() == 1) {
+            return Optional.of("it rejects the commit log of master " + master.getBrokerId()
+                    + ", which no in-sync slave confirms (runbook " + RejectedHistory.RUNBOOK + ")");
         } else if (group.getLossesList().stream()
                 .anyMatch(loss -> loss.getState().equals("OPEN") && !loss.hasTruncation())) {
             return Optional.of("the group has a loss whose messages are not saved yet");

@@ -40,6 +40,10 @@ class RebuildRulesTest {
                 group -> group.getReplicasBuilder(0).setUnfit("it lacks a queue"),
                 group -> group.getReplicasBuilder(0).getLogComparisonBuilder().setState(LogState.LOG_DAMAGED),
                 group -> group.addLossesBuilder().setState("OPEN"),
+                group -> group.clearSyncStateSet()
+                        .addSyncStateSet(1)
+                        .getReplicasBuilder(2)
+                        .setUnfit("its commit log has another history than its master's: their epochs agree"),
                 group -> outsider(group).setLastEpoch(0),
                 group -> outsider(group).getLagBuilder().setAheadBytes(1),
                 group -> outsider(group).getNotInSyncReasonBuilder().setCode("OTHER_MESSAGES"),

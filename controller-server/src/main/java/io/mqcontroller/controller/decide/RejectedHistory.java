@@ -1,0 +1,83 @@
+package io.mqcontroller.controller.decide;
+
+import io.mqcontroller.controller.decide.GroupAssessment.Finding;
+import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.LivenessView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Names the master as the suspect when all live slaves reject the history of its commit log. A slave compares only two logs, so it
+ * cannot know which is the group's. The group's problems keep their codes, on which alerts depend.
+ *
+ * @param unfit the cause that a replica's agent reports, or ""
+ */
+@NullMarked
+public record RejectedHistory(BrokerGroup group, LivenessView live, Function<BrokerId, String> unfit) {
+    public static final String RUNBOOK = "wrong-volume";
+
+    /** Agents of all releases report a rejection with these words, and with no code. */
+    private static final String REJECTION = "its commit log has another history than its master's";
+
+    public static RejectedHistory of(GroupAssessment assessment) {
+        return new RejectedHistory(
+                assessment.group(),
+                assessment.live(),
+                id -> assessment.agents().apply(id).unfit());
+    }
+
+    public static boolean isRejection(String cause) {
+        return cause.contains(REJECTION);
+    }
+
+    /** Makes a suspect master the cause of the lack of in-sync slaves. */
+    Finding blame(Finding finding) {
+        return lacksSlaves(finding.reason())
+                ? suspect()
+                        .map(master -> new Finding(finding.reason(), List.of(master)))
+                        .orElse(finding)
+                : finding;
+    }
+
+    /** The cause to show for a replica. An older agent's own text advises a rebuild of the slave. */
+    public String causeOf(BrokerId id) {
+        String cause = unfit.apply(id);
+        return isRejection(cause)
+                ? suspect().map(master -> REJECTION + "; " + advice(master)).orElse(cause)
+                : cause;
+    }
+
+    /** What follows the group's name in the report of a problem whose cause is a suspect master; empty for other problems. */
+    public static Optional<String> text(GroupProblem problem) {
+        String effect = problem.reason() == Reason.TOO_FEW_IN_SYNC ? "accepts no writes: " : "cannot fail over: ";
+        return problem.group()
+                .master()
+                .filter(master ->
+                        lacksSlaves(problem.reason()) && problem.replicas().equals(List.of(master)))
+                .map(master -> effect + advice(master));
+    }
+
+    private Optional<BrokerId> suspect() {
+        List<BrokerId> witnesses = group.replicas().keySet().stream()
+                .filter(id -> !group.isMaster(id) && live.isAlive(id))
+                .toList();
+        boolean unanimous =
+                !witnesses.isEmpty() && witnesses.stream().map(unfit).allMatch(RejectedHistory::isRejection);
+        return group.master().filter(master -> unanimous);
+    }
+
+    private static boolean lacksSlaves(Reason reason) {
+        return reason == Reason.TOO_FEW_IN_SYNC || reason == Reason.NO_OTHER_IN_SYNC;
+    }
+
+    private static String advice(BrokerId master) {
+        return "all live slaves reject the commit log of master " + master
+                + ", which may have a foreign volume or a wrong backup."
+                + " Keep the slaves' stores, and check the master's";
+    }
+}

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -55,9 +56,11 @@ public final class Companion implements AutoCloseable {
     private final Path output;
     private final Supplier<Optional<Integer>> masterEpoch;
     private final IntFunction<LastWill> will;
+    private final Runnable whenTunnelsChange;
     private final AgentListener log;
     private final Thread thread = new Thread(this::run, "mqagent-companion");
     private final Heart heart;
+    private volatile Map<String, String> tunnels = Map.of();
     private Process process;
     private DataOutputStream pipe;
     /** Of the pulse. The process deletes it, unless it ends before. */
@@ -70,6 +73,7 @@ public final class Companion implements AutoCloseable {
      * @param masterEpoch under which the broker is master, or 0; empty: what was told before still holds
      * @param will by that epoch
      * @param whenRevoked is called when the write permit was ended because the broker stood still
+     * @param whenTunnelsChange must register the broker again, because a registration lasts only as long as its connection
      */
     public Companion(
             String mainClass,
@@ -79,6 +83,7 @@ public final class Companion implements AutoCloseable {
             Supplier<Optional<Integer>> masterEpoch,
             IntFunction<LastWill> will,
             Runnable whenRevoked,
+            Runnable whenTunnelsChange,
             AgentListener log) {
         this.mainClass = mainClass;
         this.classPath = classPath;
@@ -87,6 +92,7 @@ public final class Companion implements AutoCloseable {
         this.masterEpoch = masterEpoch;
         this.will = will;
         heart = new Heart(whenRevoked);
+        this.whenTunnelsChange = whenTunnelsChange;
         this.log = log;
         thread.setDaemon(true);
     }
@@ -98,6 +104,18 @@ public final class Companion implements AutoCloseable {
     /** Up to which masterEpoch the broker's write permits were ended. */
     public long revokedEpoch() {
         return heart.revokedEpoch();
+    }
+
+    /** The address of the {@link NameServerTunnel} to this name server, while the companion runs. */
+    public Optional<String> tunnelTo(String nameServer) {
+        return Optional.ofNullable(tunnels.get(nameServer));
+    }
+
+    private void useTunnels(Map<String, String> published) {
+        if (!published.equals(tunnels)) {
+            tunnels = published;
+            whenTunnelsChange.run();
+        }
     }
 
     private void run() {
@@ -114,6 +132,10 @@ public final class Companion implements AutoCloseable {
                 }
                 // It may run still, and would take the end of its pipe for the broker's.
                 endProcess();
+                useTunnels(Map.of());
+                // A name server drops a broker in the background, which can undo the first registration.
+                Thread.sleep(REVISE_MS);
+                whenTunnelsChange.run();
                 Thread.sleep(START_AGAIN_MS);
             }
         } catch (InterruptedException closed) {
@@ -136,6 +158,7 @@ public final class Companion implements AutoCloseable {
                 told = revised;
                 revisedNanos = System.nanoTime();
             }
+            useTunnels(NameServerTunnels.published(heart.pulse(), told.nameServers()));
             Thread.sleep(LOOK_MS);
         }
     }

@@ -54,6 +54,7 @@ public final class EndReport implements AutoCloseable {
                 0,
                 List.of(),
                 new LastWill.Login(false, Map.of(), Optional.empty()),
+                List.of(),
                 new LastWill.Port("", 0, "", 0),
                 List.of(),
                 false,

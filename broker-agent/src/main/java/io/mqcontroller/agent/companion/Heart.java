@@ -38,6 +38,10 @@ final class Heart implements AutoCloseable {
         return now == null ? 0 : now.revokedEpoch();
     }
 
+    Pulse pulse() {
+        return pulse;
+    }
+
     private void beat() {
         long known = 0;
         try {

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  * @param masterEpoch under which the broker is master; 0: it is not, and nothing is to be done
  * @param controllers host:port of each
  * @param login how to connect to them
+ * @param nameServers host:port of each
  * @param port where the broker listens
  * @param roleChange the program that is to be told that it has no role any more; empty: none
  * @param killFrozen whether the broker is to be killed when it stands still and another replica is master
@@ -30,6 +31,7 @@ public record LastWill(
         int masterEpoch,
         List<String> controllers,
         Login login,
+        List<String> nameServers,
         Port port,
         List<String> roleChange,
         boolean killFrozen,
@@ -66,6 +68,7 @@ public record LastWill(
             out.writeUTF(login.user().get().name());
             out.writeUTF(login.user().get().secret());
         }
+        writeAll(nameServers, out);
         out.writeUTF(port.host());
         out.writeInt(port.number());
         out.writeUTF(port.address());
@@ -103,6 +106,7 @@ public record LastWill(
             tlsSettings.put(in.readUTF(), in.readUTF());
         }
         Optional<User> user = in.readBoolean() ? Optional.of(new User(in.readUTF(), in.readUTF())) : Optional.empty();
+        List<String> nameServers = readAll(in);
         Port port = new Port(in.readUTF(), in.readInt(), in.readUTF(), in.readLong());
         return new LastWill(
                 cluster,
@@ -111,6 +115,7 @@ public record LastWill(
                 masterEpoch,
                 controllers,
                 new Login(tls, tlsSettings, user),
+                nameServers,
                 port,
                 readAll(in),
                 in.readBoolean(),

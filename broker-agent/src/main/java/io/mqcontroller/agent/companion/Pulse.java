@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.OptionalInt;
 
 /**
  * Memory that a broker shares with its companion. There the companion sees that the broker runs, and ends its write permit while it
@@ -17,6 +18,8 @@ import java.nio.file.StandardOpenOption;
 public final class Pulse {
     /** How often the broker shows that it runs. */
     static final long BEAT_MS = 25;
+    /** The broker registers directly with any further name servers. */
+    static final int TUNNELS = 32;
 
     /** Not on a disk: a page that is being written back there could keep the broker waiting. */
     private static final Path IN_MEMORY = Path.of("/dev/shm");
@@ -25,7 +28,8 @@ public final class Pulse {
             MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final int BEATS_AT = 0;
     private static final int REVOKED_AT = Long.BYTES;
-    private static final int SIZE = 2 * Long.BYTES;
+    private static final int TUNNELS_AT = 2 * Long.BYTES;
+    private static final int SIZE = TUNNELS_AT + TUNNELS * Long.BYTES;
 
     private final MappedByteBuffer memory;
 
@@ -64,5 +68,17 @@ public final class Pulse {
 
     long revokedEpoch() {
         return (long) NUMBERS.getVolatile(memory, REVOKED_AT);
+    }
+
+    /** The hash tells the broker whether the slot still belongs to an earlier list of name servers. Port 0 frees the slot. */
+    void publishTunnel(int slot, String nameServer, int port) {
+        NUMBERS.setVolatile(
+                memory, TUNNELS_AT + slot * Long.BYTES, (long) nameServer.hashCode() << Integer.SIZE | port);
+    }
+
+    OptionalInt tunnelPort(int slot, String nameServer) {
+        long entry = (long) NUMBERS.getVolatile(memory, TUNNELS_AT + slot * Long.BYTES);
+        int port = (int) entry;
+        return port != 0 && entry >> Integer.SIZE == nameServer.hashCode() ? OptionalInt.of(port) : OptionalInt.empty();
     }
 }

@@ -447,7 +447,9 @@ final class AgentAssembly {
         }
     }
 
-    private void startDatingFiles() {
+    Optional<String> tunnelTo(String nameServer) { return companion.flatMap(running -> running.tunnelTo(nameServer)); }
+
+private void startDatingFiles() {
         CopiedFiles files = new CopiedFiles(StoreInternals.innermost(broker.getMessageStore()));
         fileTimes.start(
                 () -> {

@@ -40,6 +40,7 @@ final class AgentBrokerController extends BrokerController {
             this,
             () -> shutdown,
             this::replacedBy,
+            this::tunnelTo,
             () -> Objects.requireNonNullElse(getReplicasManager().getBrokerControllerId(), -1L));
     /** Null until RocketMQ has made the store. */
     private volatile AgentAssembly parts;
@@ -103,6 +104,10 @@ final class AgentBrokerController extends BrokerController {
     @Override
     public String getBrokerAddr() {
         return parts == null ? super.getBrokerAddr() : parts.virtualIp().registeredAddress();
+    }
+
+    private Optional<String> tunnelTo(String nameServer) {
+        return parts == null ? Optional.empty() : parts.tunnelTo(nameServer);
     }
 
     private List<String> replacedBy(String registered) {

@@ -22,18 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CompanionTest {
+    private static final String NAME_SERVER = "127.0.0.1:9876";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final InetSocketAddress FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     @TempDir
     Path folder;
 
+    private final AtomicInteger registrations = new AtomicInteger();
     private Path processFile;
 
     @BeforeEach
@@ -106,6 +109,22 @@ class CompanionTest {
     }
 
     @Test
+    void theBrokerRegistersAgainWhenATunnelOpensOrCloses() throws Exception {
+        try (Companion companion = companion(new PrintingListener())) {
+            companion.start();
+            await().atMost(60, TimeUnit.SECONDS).until(() -> registrations.get() == 1);
+            assertTrue(companion.tunnelTo(NAME_SERVER).isPresent());
+
+            ProcessHandle.of(Long.parseLong(Files.readString(processFile).strip()))
+                    .orElseThrow()
+                    .destroyForcibly();
+
+            await().atMost(60, TimeUnit.SECONDS).until(() -> registrations.get() > 1);
+            assertFalse(companion.tunnelTo(NAME_SERVER).isPresent());
+        }
+    }
+
+    @Test
     void anotherProcessWithItsNumberIsLeftAlone() throws Exception {
         Files.writeString(processFile, ProcessHandle.current().pid() + "\n");
 
@@ -124,6 +143,7 @@ class CompanionTest {
                 output,
                 () -> Optional.of(1),
                 epoch -> will.getAndSet(ofMaster(0, "follower:1", "leader:1")),
+                () -> {},
                 () -> {},
                 new PrintingListener())) {
             companion.start();
@@ -152,6 +172,7 @@ class CompanionTest {
                 () -> Optional.of(1),
                 epoch -> ofMaster(0),
                 () -> {},
+                registrations::incrementAndGet,
                 log);
     }
 
@@ -194,6 +215,7 @@ class CompanionTest {
                 masterEpoch,
                 List.of(controllers),
                 new LastWill.Login(false, Map.of(), Optional.empty()),
+                List.of(NAME_SERVER),
                 new LastWill.Port("127.0.0.1", port, "127.0.0.1:" + port, 60_000),
                 List.of(),
                 false,

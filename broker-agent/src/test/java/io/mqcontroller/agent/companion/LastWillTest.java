@@ -23,6 +23,7 @@ class LastWillTest {
                 masterEpoch,
                 List.of("10.0.0.1:9877", "10.0.0.2:9877"),
                 new LastWill.Login(true, Map.of("tls.client.trustCertPath", "/ca"), Optional.of(new User("b", "s"))),
+                List.of("10.0.0.9:9876"),
                 new LastWill.Port("0.0.0.0", 10_911, "10.0.0.9:10911", 35_000),
                 List.of("/usr/bin/tell", "me"),
                 true,

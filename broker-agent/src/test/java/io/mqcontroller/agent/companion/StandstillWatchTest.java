@@ -54,6 +54,7 @@ class StandstillWatchTest {
                 EPOCH,
                 List.of(controller.address()),
                 new Login(false, Map.of(), Optional.empty()),
+                List.of(),
                 new Port("127.0.0.1", 0, "", 0),
                 List.of(),
                 true,

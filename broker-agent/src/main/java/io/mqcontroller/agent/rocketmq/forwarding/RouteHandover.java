@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
  * @param listedAsMaster whether the name servers name this broker as master; may block
  */
 public record RouteHandover(BooleanSupplier listedAsMaster, long timeoutMs) {
-    /** Several times what a promotion takes. */
-    public static final long DEFAULT_TIMEOUT_MS = 1_000;
+    /** As long as a send is held. A promotion on a busy machine can take over a second. */
+    public static final long DEFAULT_TIMEOUT_MS = 2_500;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 

@@ -16,6 +16,7 @@ import io.mqcontroller.agent.runtime.ControllerAccess;
 import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -59,6 +60,7 @@ public final class BrokerCompanion implements AutoCloseable {
                 this::masterEpoch,
                 this::lastWill,
                 agent::lookSoon,
+                virtualIp::registerAgain,
                 new BrokerLog());
         companion.start();
     }
@@ -135,6 +137,7 @@ public final class BrokerCompanion implements AutoCloseable {
                 masterEpoch,
                 agent.controllers(),
                 new LastWill.Login(login.tls().isPresent(), tlsSettings, login.user()),
+                nameServers(),
                 new LastWill.Port(
                         broker.getNettyServerConfig().getBindAddress(),
                         broker.getNettyServerConfig().getListenPort(),
@@ -143,6 +146,16 @@ public final class BrokerCompanion implements AutoCloseable {
                 config.roleChangeCommand(),
                 config.get(AgentKeys.KILL_FROZEN_BROKER),
                 virtualIp.letGoCommand());
+    }
+
+    private List<String> nameServers() {
+        List<String> configured = broker.getBrokerOuterAPI().getRemotingClient().getNameServerAddressList();
+        return configured == null ? List.of() : List.copyOf(configured);
+    }
+
+    /** The loopback address at which the companion forwards to this name server. */
+    public Optional<String> tunnelTo(String nameServer) {
+        return companion.tunnelTo(nameServer);
     }
 
     /** Ends the companion. {@link #successor} keeps working, for the clients that are still connected. */

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.companion.ControllerKeepAlive;
 import io.mqcontroller.agent.companion.ControllerLinks;
 import io.mqcontroller.agent.companion.EndReport;
 import io.mqcontroller.agent.companion.LastWill;
+import io.mqcontroller.agent.companion.NameServerTunnels;
 import io.mqcontroller.agent.companion.Pulse;
 import io.mqcontroller.agent.companion.StandstillWatch;
 import io.mqcontroller.agent.core.AddressPlacement;
@@ -67,7 +68,9 @@ public final class CompanionMain {
                 pulse, broker, newest::get, controllers, CompanionMain::tellRoleIsOver, CompanionMain::say);
         Thread watch = start("standstill-watch", hangs);
         Thread keepAlive = start("keep-alive", new ControllerKeepAlive(newest::get, controllers, CompanionMain::say));
+        NameServerTunnels tunnels = new NameServerTunnels(pulse, CompanionMain::say);
         Optional<LastWill> will = LastWill.awaitLast(new DataInputStream(new BufferedInputStream(System.in)), each -> {
+            tunnels.update(each.nameServers());
             access.computeIfAbsent(each.login(), login -> accessBy(each));
             newest.set(each);
         });

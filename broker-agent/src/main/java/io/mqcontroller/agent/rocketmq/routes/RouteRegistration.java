@@ -37,6 +37,7 @@ public final class RouteRegistration {
     private final BrokerController broker;
     private final BooleanSupplier stopped;
     private final Function<String, List<String>> replacedBy;
+    private final Function<String, Optional<String>> tunnelTo;
     private final LongSupplier slaveId;
     private final NameServerCalls calls;
     private final AtomicLong lastVersionWallMs = new AtomicLong();
@@ -47,10 +48,12 @@ public final class RouteRegistration {
             BrokerController broker,
             BooleanSupplier stopped,
             Function<String, List<String>> replacedBy,
+            Function<String, Optional<String>> tunnelTo,
             LongSupplier slaveId) {
         this.broker = broker;
         this.stopped = stopped;
         this.replacedBy = replacedBy;
+        this.tunnelTo = tunnelTo;
         this.slaveId = slaveId;
         calls = new NameServerCalls(broker);
     }
@@ -120,7 +123,7 @@ public final class RouteRegistration {
             String address, boolean oneway, RegisterBrokerRequestHeader header, byte[] body) {
         boolean unchanged = header.getBrokerAddr().equals(completed.remove(address));
         try {
-            Optional<RegisterBrokerResult> result = ServiceInternals.register(broker, address, oneway, header, body);
+            Optional<RegisterBrokerResult> result = deliver(address, oneway, header, body);
             if (unchanged || result.isPresent() && unregisterReplaced(address, header)) {
                 completed.put(address, header.getBrokerAddr());
             }
@@ -131,6 +134,22 @@ public final class RouteRegistration {
             Thread.currentThread().interrupt();
         }
         return Optional.empty();
+    }
+
+    /** Prefers the companion's connection, which keeps the route if this process is killed. */
+    private Optional<RegisterBrokerResult> deliver(
+            String nameServer, boolean oneway, RegisterBrokerRequestHeader header, byte[] body) {
+        Optional<String> tunnel = tunnelTo.apply(nameServer);
+        if (tunnel.isPresent()) {
+            try {
+                return ServiceInternals.register(broker, tunnel.get(), oneway, header, body);
+            } catch (IllegalStateException e) {
+                if (!isCurrent(header)) {
+                    throw e;
+                }
+            }
+        }
+        return ServiceInternals.register(broker, nameServer, oneway, header, body);
     }
 
     /**

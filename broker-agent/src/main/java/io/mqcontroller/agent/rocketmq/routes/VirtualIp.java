@@ -100,7 +100,8 @@ public final class VirtualIp implements AutoCloseable {
                         .toList();
     }
 
-    private void registerAgain() {
+    /** Registers with the name servers in the background, unless the broker has no role. */
+    public void registerAgain() {
         if (!broker.isIsolated()) {
             broker.getReplicasManager().registerBrokerWhenRoleChange();
         }

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -36,6 +40,7 @@ class RouteRegistrationTest {
 
     private final List<String> unregistered = new CopyOnWriteArrayList<>();
     private volatile IntSupplier onUnregistration = () -> ResponseCode.SUCCESS;
+    private volatile Optional<String> tunnel = Optional.empty();
     private NettyRemotingServer nameServer;
     private BrokerController broker;
     private RouteRegistration registration;
@@ -57,7 +62,11 @@ class RouteRegistrationTest {
                 .until(() ->
                         !client.getRemotingClient().getAvailableNameSrvList().isEmpty());
         registration = new RouteRegistration(
-                broker, () -> false, address -> List.of(FORMER_MASTER, FORMER_SLAVE), () -> SLAVE_ID);
+                broker,
+                () -> false,
+                address -> List.of(FORMER_MASTER, FORMER_SLAVE),
+                address -> tunnel,
+                () -> SLAVE_ID);
     }
 
     @AfterEach
@@ -88,6 +97,16 @@ class RouteRegistrationTest {
         assertRegisters();
 
         assertEquals(List.of(FORMER_MASTER), unregistered);
+    }
+
+    @Test
+    void registersDirectlyIfTheTunnelIsClosed() throws IOException {
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            tunnel = Optional.of("127.0.0.1:" + notListening.getLocalPort());
+
+            assertRegisters();
+        }
     }
 
     private void assertRegisters() {

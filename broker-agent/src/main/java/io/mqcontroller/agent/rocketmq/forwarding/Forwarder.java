@@ -14,7 +14,7 @@ public interface Forwarder {
     CompletableFuture<RemotingCommand> forward(
             ChannelHandlerContext client, RemotingCommand request, String broker, long timeoutMs);
 
-    /** Opens this client's connection to a broker without sending a request. May wait for the name service. */
+    /** Opens this client's connection to a broker, and completes when the broker responds on it. May wait for the name service. */
     CompletableFuture<Void> connect(ChannelHandlerContext client, String broker);
 
     /**

@@ -49,6 +49,10 @@ public final class ProxyForwarder implements Forwarder {
     /** A broker that takes longer to close a connection with withdrawn polls probably hangs. */
     private static final long CLOSE_WITHIN_MS = 1_000;
 
+    private static final long CONNECT_WITHIN_MS = 10_000;
+    /** Every broker rejects it, without an effect. */
+    static final int UNASSIGNED_CODE = 0;
+
     private final Optional<Supplier<SslContext>> tls;
     private final long closeWithinMs;
 
@@ -101,9 +105,9 @@ public final class ProxyForwarder implements Forwarder {
 
     @Override
     public CompletableFuture<Void> connect(ChannelHandlerContext ctx, String broker) {
-        CompletableFuture<Void> open = new CompletableFuture<>();
-        withUpstream(ctx.channel(), broker, false, open, upstream -> upstream.whenOpen(open));
-        return open;
+        // BoringSSL sends a session ticket only with a response, and each ticket resumes one connection.
+        return forward(ctx, RemotingCommand.createRequestCommand(UNASSIGNED_CODE, null), broker, CONNECT_WITHIN_MS)
+                .thenAccept(rejection -> {});
     }
 
     @Override

@@ -46,7 +46,7 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
     private final Map<Integer, CompletableFuture<RemotingCommand>> pending = new HashMap<>();
     private final List<Outgoing> unsent = new ArrayList<>();
     private final Set<Integer> pendingOneWay = new HashSet<>();
-    private final List<CompletableFuture<Void>> awaitingOpen = new ArrayList<>();
+
     private State state = State.CONNECTING;
     private boolean closesWhenIdle;
 
@@ -125,7 +125,6 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
                             && (client.isActive() || outgoing.oneWay()))
                     .forEach(this::write);
             unsent.clear();
-            awaitingOpen.forEach(open -> open.complete(null));
         }
     }
 
@@ -133,15 +132,6 @@ final class UpstreamConnection extends ChannelInboundHandlerAdapter {
         state = state == State.OPEN ? State.CLOSED : State.FAILED;
         unsent.clear();
         List.copyOf(pending.values()).forEach(this::fail);
-        awaitingOpen.forEach(this::fail);
-    }
-
-    void whenOpen(CompletableFuture<Void> open) {
-        switch (state) {
-            case CONNECTING -> awaitingOpen.add(open);
-            case OPEN -> open.complete(null);
-            case FAILED, CLOSED -> fail(open);
-        }
     }
 
     private void fail(CompletableFuture<?> response) {

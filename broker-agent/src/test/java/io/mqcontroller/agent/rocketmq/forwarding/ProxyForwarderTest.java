@@ -12,11 +12,16 @@ import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -25,6 +30,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.X509TrustManager;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
@@ -67,6 +74,9 @@ class ProxyForwarderTest {
                 new NettyRequestProcessor() {
                     @Override
                     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+                        if (request.getCode() == ProxyForwarder.UNASSIGNED_CODE) {
+                            return RemotingCommand.createResponseCommand(ResponseCode.NO_PERMISSION, null);
+                        }
                         RECEIVED.add(new Received(ctx, request));
                         return null;
                     }
@@ -231,5 +241,40 @@ class ProxyForwarderTest {
                 IOException.class,
                 assertThrows(ExecutionException.class, response::get).getCause());
         assertTrue(forwarded.ctx().channel().closeFuture().await(TIMEOUT_MS));
+    }
+
+    @Test
+    void preparedConnectionsResumeTheirTlsSession() throws Exception {
+        CountingTrust trust = new CountingTrust(new AtomicInteger());
+        SslContext tls = SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(trust)
+                .build();
+        Forwarder secured = new ProxyForwarder(Optional.of(() -> tls), TIMEOUT_MS);
+
+        try (Socket first = client("");
+                Socket second = client("");
+                Socket third = client("")) {
+            for (Socket client : List.of(first, second, third)) {
+                secured.connect(next().ctx(), "127.0.0.1:" + client.getPort()).get();
+            }
+        }
+
+        assertEquals(1, trust.fullHandshakes().get());
+    }
+
+    private record CountingTrust(AtomicInteger fullHandshakes) implements X509TrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) {
+            fullHandshakes.incrementAndGet();
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
     }
 }

@@ -367,7 +367,7 @@ final class AgentAssembly {
         RequestRouting routing = new RequestRouting(broker, tables);
         routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
         routing.serveResends(writes);
-        routing.holdEarlyReplies(forwarding::expectsClients);
+        routing.holdEarlyReplies(forwarding);
         routing.admit(forwarding.admission());
         // A thread's first write allocates and clears a buffer for the largest message.
         forwarding.admission().start(() -> broker.getMessageStore()
@@ -447,9 +447,11 @@ final class AgentAssembly {
         }
     }
 
-    Optional<String> tunnelTo(String nameServer) { return companion.flatMap(running -> running.tunnelTo(nameServer)); }
+    Optional<String> tunnelTo(String nameServer) {
+        return companion.flatMap(running -> running.tunnelTo(nameServer));
+    }
 
-private void startDatingFiles() {
+    private void startDatingFiles() {
         CopiedFiles files = new CopiedFiles(StoreInternals.innermost(broker.getMessageStore()));
         fileTimes.start(
                 () -> {

@@ -43,7 +43,7 @@ final class PortHandover {
     private final BrokerController broker;
     private final Path store;
     private final Runnable releaseAddresses;
-    private final ClientConnections connections = new ClientConnections(PortHandover::nowMs);
+    private final ClientConnections connections = new ClientConnections(Clock::monotonicMs);
     private final CompletableFuture<Optional<HandoverFile>> file = new CompletableFuture<>();
     private volatile boolean handedOver;
 
@@ -164,10 +164,6 @@ final class PortHandover {
         while (producers.stream().anyMatch(Channel::isActive) && Clock.msSince(beganNanos) < CALL_MS) {
             Thread.sleep(CHECK_MS);
         }
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private static void inBackground(Runnable task) {

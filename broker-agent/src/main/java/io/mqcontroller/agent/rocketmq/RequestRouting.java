@@ -10,6 +10,7 @@ import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.AdmittingExecutor;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.mqcontroller.agent.rocketmq.forwarding.EarlyReplies;
 import io.mqcontroller.agent.rocketmq.forwarding.RepeatedChanges;
@@ -33,6 +34,7 @@ import io.mqcontroller.agent.rocketmq.resend.ResendReceiver;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.Clock;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
@@ -42,7 +44,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.Pair;
@@ -104,15 +105,16 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
         }
     }
 
-    void holdEarlyReplies(BooleanSupplier expectsClients) {
+    void holdEarlyReplies(ClientForwarding forwarding) {
         replace(
                 EarlyReplies.CODES,
                 (local, threads) -> new EarlyReplies(
                         local,
                         threads,
                         client -> broker.getProducerManager().findChannel(client) != null,
-                        expectsClients,
-                        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+                        forwarding::expectsClients,
+                        reply -> forwarding.admission().deadlineOf(RequestKind.OTHER_WRITE, reply),
+                        Clock::monotonicMs));
     }
 
     /** Needs the processors of all writes to be registered. */

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -33,13 +35,11 @@ public record EarlyReplies(
         Executor threads,
         Predicate<String> isRegistered,
         BooleanSupplier expectsClients,
+        ToLongFunction<RemotingCommand> deadlineMs,
         LongSupplier nowMs)
         implements NettyRequestProcessor {
     public static final List<Integer> CODES =
             List.of(RequestCode.SEND_REPLY_MESSAGE, RequestCode.SEND_REPLY_MESSAGE_V2);
-
-    /** Shorter than a former master waits for the response to a forwarded request. */
-    static final long HOLD_MS = 2_000;
 
     private static final Executor NEXT_POLL =
             CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
@@ -51,11 +51,14 @@ public record EarlyReplies(
         if (requester == null || isRegistered.test(requester)) {
             return processor.processRequest(ctx, request);
         }
-        await(requester, nowMs.getAsLong() + HOLD_MS, ctx, request);
+        await(requester, deadlineMs.applyAsLong(request) - AdmissionQueue.MIN_REMAINING_MS, ctx, request);
         return null;
     }
 
     private void await(String requester, long untilMs, ChannelHandlerContext ctx, RemotingCommand request) {
+        if (!ctx.channel().isActive() && !request.isOnewayRPC()) {
+            return;
+        }
         if (!isRegistered.test(requester) && nowMs.getAsLong() < untilMs) {
             NEXT_POLL.execute(() -> await(requester, untilMs, ctx, request));
             return;

@@ -114,7 +114,7 @@ public final class RequestAdmission {
     }
 
     /** The deadline of the request that the calling thread is processing. Any other, and a poll, gets a new one. */
-    long deadlineOf(RequestKind kind, RemotingCommand request) {
+    public long deadlineOf(RequestKind kind, RemotingCommand request) {
         return attemptOf(request)
                 .map(attempt -> attempt.decision.request())
                 .filter(Call::isAnsweredByDeadline)

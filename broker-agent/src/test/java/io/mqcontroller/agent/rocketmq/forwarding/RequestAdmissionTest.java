@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.netty.channel.ChannelHandlerContext;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -110,5 +112,21 @@ class RequestAdmissionTest extends RoutingFixture {
         CompletableFuture<Void> later = forwarding.prepare(MASTER);
         await().until(() -> later.isDone() || !connecting.isEmpty());
         assertTrue(connecting.isEmpty());
+    }
+
+    @Test
+    void aHeldReplyIsServedBeforeItsDeadlineUnlessItsClientHasGone() throws Exception {
+
+        EarlyReplies replies =
+                new EarlyReplies(this, Runnable::run, id -> false, () -> true, reply -> 1_000, nowMs::get);
+        RemotingCommand reply = request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late");
+        ChannelHandlerContext gone = newClient();
+        replies.processRequest(gone, request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late"));
+        replies.processRequest(client, reply);
+
+        gone.close();
+        nowMs.set(1_000 - AdmissionQueue.MIN_REMAINING_MS);
+
+        assertSame(reply, next(servedHere));
     }
 }

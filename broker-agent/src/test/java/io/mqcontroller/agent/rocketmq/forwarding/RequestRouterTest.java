@@ -294,8 +294,8 @@ class RequestRouterTest extends RoutingFixture {
     @Test
     void aNewMasterHoldsAReplyUntilItsRequesterHasRegistered() throws Exception {
         Set<String> registered = ConcurrentHashMap.newKeySet();
-        EarlyReplies replies =
-                new EarlyReplies(this, Runnable::run, registered::contains, forwarding::expectsClients, nowMs::get);
+        EarlyReplies replies = new EarlyReplies(
+                this, Runnable::run, registered::contains, forwarding::expectsClients, reply -> 2_500, nowMs::get);
         permit.grantWithoutEnd(1);
         forwarding.onPromotion();
         RemotingCommand toLate = request(RequestCode.SEND_REPLY_MESSAGE_V2, "i", "REPLY_TO_CLIENT\1late");
@@ -305,7 +305,7 @@ class RequestRouterTest extends RoutingFixture {
         assertNull(replies.processRequest(client, toLate));
         registered.add("late");
         assertSame(toLate, next(servedHere));
-        nowMs.set(EarlyReplies.HOLD_MS);
+        nowMs.set(2_500);
         assertSame(toGone, next(servedHere));
 
         nowMs.set(RELAY_MS);

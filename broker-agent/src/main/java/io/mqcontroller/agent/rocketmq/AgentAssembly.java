@@ -36,6 +36,7 @@ import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
 import io.mqcontroller.agent.rocketmq.peers.PeerKeepAlive;
+import io.mqcontroller.agent.rocketmq.positions.ProgressSync;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.process.BrokerCompanion;
 import io.mqcontroller.agent.rocketmq.queues.BrokerQueueHost;
@@ -154,6 +155,7 @@ final class AgentAssembly {
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         config = AgentConfig.of(host(), settings.properties());
         ports = new PortHandover(broker, this::releaseAddresses);
+        ProgressSync.addTo(broker);
         positions = new ServicePositions(broker, store);
         services = new MasterServices(broker, toggleServices, writes, positions);
         virtualIp = new VirtualIp(broker, ownAddress, config, permit);

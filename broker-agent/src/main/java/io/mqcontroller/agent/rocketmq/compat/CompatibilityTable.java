@@ -139,6 +139,10 @@ public final class CompatibilityTable {
         SELECTOR(HA_CLIENT, "selector", "Ljava/nio/channels/Selector;"),
 
         CLIENT_BOOTSTRAP("remoting/netty/NettyRemotingClient", "bootstrap", "Lio/netty/bootstrap/Bootstrap;"),
+        DELAY_LEVELS(BROKER, "scheduleMessageService", type("broker/schedule/ScheduleMessageService")),
+        CONSUMER_OFFSETS(BROKER, "consumerOffsetManager", type(OFFSETS)),
+        CHECKPOINT_OF_BROKER(BROKER, "timerCheckpoint", type("store/timer/TimerCheckpoint")),
+        CHECKPOINT_OF_TIMER(TIMER, "timerCheckpoint", type("store/timer/TimerCheckpoint")),
         TIMER_WHEEL(TIMER, "timerWheel", "L" + ROCKETMQ + WHEEL + ";"),
         WHEEL_SLOTS(WHEEL, "byteBuffer", "Ljava/nio/ByteBuffer;"),
         WHEEL_FILE(WHEEL, "mappedByteBuffer", "Ljava/nio/MappedByteBuffer;"),
@@ -308,6 +312,10 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
                     overrides(ROCKETMQ + WHEEL, "flush getAllNum"),
+                    overrides(ROCKETMQ + "store/timer/TimerCheckpoint", "flush shutdown"),
+                    overrides(ROCKETMQ + "broker/schedule/ScheduleMessageService", "encode"),
+                    overrides(ROCKETMQ + OFFSETS, "encode"),
+                    overrides(ROCKETMQ + "broker/offset/LmqConsumerOffsetManager", "encode"),
                     overrides(ROCKETMQ + "remoting/Configuration", "persist"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
                     overrides(

@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.broker.processor.PopReviveService;
+import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.remoting.Configuration;
 import org.apache.rocketmq.remoting.protocol.header.namesrv.RegisterBrokerRequestHeader;
 import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +27,22 @@ public final class ServiceInternals {
     /** Must precede the store's creation, because its plug-ins register their settings there. */
     public static void replaceConfiguration(BrokerController broker, Configuration configuration) {
         HiddenAccess.set(Hidden.CONFIGURATION, broker, configuration);
+    }
+
+    public static void replaceDelayLevels(BrokerController broker, ScheduleMessageService delays) {
+        set(Hidden.DELAY_LEVELS, broker, delays);
+    }
+
+    public static void replaceOffsets(BrokerController broker, ConsumerOffsetManager offsets) {
+        set(Hidden.CONSUMER_OFFSETS, broker, offsets);
+    }
+
+    public static void replaceCheckpoint(BrokerController broker, TimerCheckpoint checkpoint) {
+        set(Hidden.CHECKPOINT_OF_BROKER, broker, checkpoint);
+    }
+
+    public static void replaceCheckpoint(TimerMessageStore timer, TimerCheckpoint checkpoint) {
+        set(Hidden.CHECKPOINT_OF_TIMER, timer, checkpoint);
     }
 
     /** A timer that is delivering bypasses the wheel for messages that are due before its write time. */

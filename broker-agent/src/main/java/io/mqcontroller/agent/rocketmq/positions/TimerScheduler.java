@@ -232,6 +232,9 @@ public final class TimerScheduler {
 
         @Override
         public void run() {
+            if (checkpoint instanceof SyncedCheckpoint synced) {
+                synced.ignoreFlushesOf(Thread.currentThread());
+            }
             while (!isStopped()) {
                 if (!work()) {
                     waitForRunning(Math.max(1, timer.getPrecisionMs() / 10));

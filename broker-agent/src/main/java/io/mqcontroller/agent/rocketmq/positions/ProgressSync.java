@@ -1,0 +1,125 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.runtime.Clock;
+import java.io.UncheckedIOException;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
+import org.apache.rocketmq.common.ConfigManager;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the broker's progress off the disk until the commit log that it covers is synced. The timer, the delay levels, pop revival and the
+ * transaction check write a message again, and then move past the original. A power cut that keeps the position and loses the copy loses
+ * the message.
+ *
+ * <p>Each position is captured first, then waits for the log, and only then enters a file or a mapping, which the kernel may write at any
+ * time. That holds in every role, and costs no sync per message. It needs {@code SYNC_FLUSH}. For any thread.
+ */
+@NullMarked
+public final class ProgressSync {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+
+    /** A failed disk must not hold up a role change or a stop. */
+    private static final long MAX_WAIT_MS = 10_000;
+
+    private static final long POLL_NANOS = 500_000;
+
+    private final DefaultMessageStore store;
+    private volatile boolean inheritedLogSynced;
+
+    /** The flush position at which the last wait gave up. */
+    private volatile long stuckAt = -1;
+
+    ProgressSync(DefaultMessageStore store) {
+        this.store = store;
+    }
+
+    /** To be called when the broker has loaded its metadata, and has not loaded its store yet. */
+    public static void addTo(BrokerController broker) {
+        ProgressSync sync = new ProgressSync(StoreInternals.innermost(broker.getMessageStore()));
+        ServiceInternals.replaceDelayLevels(broker, new DelayLevels(broker, sync));
+        SyncedOffsets.addTo(broker, sync);
+        TimerMessageStore timer = broker.getTimerMessageStore();
+        if (timer != null) {
+            ServiceInternals.replaceCheckpoint(broker, SyncedCheckpoint.addTo(timer, sync));
+        }
+    }
+
+    /** Passes on an encoded table. RocketMQ holds a table's monitor only to persist it, and keeps the old file if it gets null. */
+    @Nullable
+    String beforePersist(ConfigManager table, String encoded) {
+        return !Thread.holdsLock(table) || awaitLog() ? encoded : null;
+    }
+
+    /**
+     * Returns whether progress that was captured before this call may be stored. Leaves the sync to RocketMQ's thread, because Linux
+     * reports a write error to only one caller.
+     */
+    boolean awaitLog() {
+        if (!store.isSyncDiskFlush()) {
+            return true;
+        }
+        if (!syncInheritedLog()) {
+            return false;
+        }
+        MappedFileQueue log = store.getCommitLog().getMappedFileQueue();
+        long beganNanos = System.nanoTime();
+        // This end includes the write buffer. A truncation may lower it.
+        long end = log.getMaxWrotePosition();
+        while (log.getFlushedWhere() < Math.min(end, log.getMaxWrotePosition())) {
+            if (log.getFlushedWhere() == stuckAt
+                    || store.isShutdown()
+                    || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            if (Clock.msSince(beganNanos) >= MAX_WAIT_MS) {
+                stuckAt = log.getFlushedWhere();
+                LOG.warn(
+                        "agent: the commit log was not synced within {} ms, so offsets and timer progress are not saved; check its disk",
+                        MAX_WAIT_MS);
+                return false;
+            }
+            store.getCommitLog().getFlushManager().wakeUpFlush();
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+
+    /** RocketMQ takes all that it finds at its start for synced, but a killed process leaves its last writes in memory. */
+    private boolean syncInheritedLog() {
+        if (!inheritedLogSynced) {
+            LogRanges log = new LogRanges(store);
+            try {
+                log.sync(log.surelySyncedUntil() - log.fileSize(), log.end());
+                inheritedLogSynced = true;
+            } catch (UncheckedIOException e) {
+                LOG.warn("agent: the commit log cannot be synced; check its disk: {}", e.getMessage());
+            }
+        }
+        return inheritedLogSynced;
+    }
+
+    private static final class DelayLevels extends ScheduleMessageService {
+        private final ProgressSync sync;
+
+        DelayLevels(BrokerController broker, ProgressSync sync) {
+            super(broker);
+            this.sync = sync;
+        }
+
+        @Override
+        public @Nullable String encode(boolean pretty) {
+            return sync.beforePersist(this, super.encode(pretty));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Applies {@link ProgressSync} to the timer: it holds the checkpoint in memory, and passes snapshots on to RocketMQ's mapped file. */
+@NullMarked
+final class SyncedCheckpoint extends TimerCheckpoint {
+    private final TimerCheckpoint file;
+    private final ProgressSync sync;
+    private volatile @Nullable Thread ignored;
+    private boolean closed;
+
+    private SyncedCheckpoint(TimerCheckpoint file, ProgressSync sync) {
+        this.file = file;
+        this.sync = sync;
+        copy(file, this);
+    }
+
+    /** Replaces the checkpoint of a timer that is not loaded yet. */
+    static SyncedCheckpoint addTo(TimerMessageStore timer, ProgressSync sync) {
+        SyncedCheckpoint checkpoint = new SyncedCheckpoint(timer.getTimerCheckpoint(), sync);
+        ServiceInternals.replaceCheckpoint(timer, checkpoint);
+        return checkpoint;
+    }
+
+    /** The thread that notices a promotion flushes, and then repeats all that was delivered while it waited. */
+    void ignoreFlushesOf(Thread thread) {
+        ignored = thread;
+    }
+
+    @Override
+    public void flush() {
+        if (Thread.currentThread().equals(ignored)) {
+            return;
+        }
+        TimerCheckpoint snapshot = new TimerCheckpoint();
+        copy(this, snapshot);
+        if (sync.awaitLog()) {
+            write(snapshot);
+        }
+    }
+
+    private synchronized void write(TimerCheckpoint snapshot) {
+        if (!closed) {
+            copy(snapshot, file);
+            file.flush();
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        TimerCheckpoint snapshot = new TimerCheckpoint();
+        copy(this, snapshot);
+        close(sync.awaitLog() ? snapshot : file);
+    }
+
+    private synchronized void close(TimerCheckpoint last) {
+        closed = true;
+        copy(last, file);
+        file.shutdown();
+    }
+
+    private static void copy(TimerCheckpoint from, TimerCheckpoint to) {
+        to.setLastReadTimeMs(from.getLastReadTimeMs());
+        to.setLastTimerLogFlushPos(from.getLastTimerLogFlushPos());
+        to.setLastTimerQueueOffset(from.getLastTimerQueueOffset());
+        to.setMasterTimerQueueOffset(from.getMasterTimerQueueOffset());
+        to.getDataVersion().assignNewOne(from.getDataVersion());
+    }
+}

@@ -1,0 +1,175 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.function.LongConsumer;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.PopAckConstants;
+import org.apache.rocketmq.common.message.MessageExtBrokerInner;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.FlushDiskType;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plays a slow disk by stopping RocketMQ's flush thread. What a file contains could reach the disk at any time. */
+@NullMarked
+@Tag("stores")
+class ProgressSyncTest extends StoreScenario {
+    private static final String HALF = TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC;
+    private static final String CHECKER = MixAll.CID_SYS_RMQ_TRANS;
+
+    private DefaultMessageStore store;
+    private BrokerController broker;
+
+    @BeforeEach
+    void open() throws Exception {
+        StoreReplica replica =
+                new StoreReplica(folder, 1, replicas).with(config -> config.setFlushDiskType(FlushDiskType.SYNC_FLUSH));
+        replica.restart(false);
+        replica.lead(1, Set.of(1L));
+        store = replica.store();
+        store.getCommitLog().getFlushManager().shutdown();
+        broker = UnstartedBroker.in(folder);
+        broker.setMessageStore(store);
+    }
+
+    @AfterEach
+    void stop() {
+        store.flush();
+        UnstartedBroker.stop(broker);
+    }
+
+    @Test
+    void theTimerStoresOnlyWhatItHadDeliveredBeforeTheSync() throws Exception {
+        Path file = folder.resolve("timercheck");
+        TimerMessageStore timer = new TimerMessageStore(
+                store, store.getMessageStoreConfig(), new TimerCheckpoint(file.toString()), null, null);
+        broker.setTimerMessageStore(timer);
+        ProgressSync.addTo(broker);
+        broker.setTimerMessageStore(null);
+
+        assertFileFollowsLog(
+                broker.getTimerCheckpoint()::setLastReadTimeMs,
+                timer.getTimerCheckpoint()::flush,
+                () -> ByteBuffer.wrap(Files.readAllBytes(file)).getLong());
+    }
+
+    @Test
+    void theDelayLevelsStoreOnlyWhatTheyHadDeliveredBeforeTheSync() throws Exception {
+        ScheduleMessageService stock = broker.getScheduleMessageService();
+        ProgressSync.addTo(broker);
+        ScheduleMessageService delays = broker.getScheduleMessageService();
+
+        assertFileFollowsLog(position -> delays.getOffsetTable().put(1, position), delays::persist, () -> {
+            assertTrue(stock.loadWhenSyncDelayOffset());
+            return stock.getOffsetTable().getOrDefault(1, 0L);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFileOfOffsetsKeepsItsFormatAndFollowsTheLog(boolean lightQueues) throws Exception {
+        useBrokerWith("enableLmq=" + lightQueues);
+        ConsumerOffsetManager stock = broker.getConsumerOffsetManager();
+        stock.commitOffset("test", "g", "t", 0, 7);
+        stock.commitOffset("test", "%LMQ%g", "%LMQ%t", 0, 8);
+        ProgressSync.addTo(broker);
+        ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
+        appendUnsynced();
+
+        assertEquals(stock.encode(), offsets.encode(), "a response does not wait");
+        store.flush();
+        assertFileFollowsLog(
+                position -> offsets.commitOffset("test", CHECKER, HALF, 0, position), offsets::persist, () -> {
+                    assertTrue(stock.load());
+                    return stock.queryOffset(CHECKER, HALF, 0);
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"storeType=defaultRocksDB", "configManagerVersion=v2"})
+    void withOffsetsInRocksDbOnlyTheCommitsOfServicesWait(String key) throws Exception {
+        useBrokerWith("storeType=defaultRocksDB", key);
+        assertTrue(broker.initializeMetadata());
+        ProgressSync.addTo(broker);
+        ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
+        for (String group : List.of(CHECKER, PopAckConstants.REVIVE_GROUP)) {
+            for (long position : List.of(0L, 1L)) {
+                appendUnsynced();
+                offsets.commitOffset("test", "g", "t", 0, position);
+                FutureTask<?> commit = runUntilBlocked(() -> offsets.commitOffset("test", group, "t", 0, position));
+                assertEquals(position - 1, offsets.queryOffset(group, "t", 0));
+
+                store.flush();
+                commit.get();
+                assertEquals(position, offsets.queryOffset(group, "t", 0));
+            }
+        }
+    }
+
+    @Test
+    void nothingWaitsWithoutSyncFlush() {
+        appendUnsynced();
+        store.getMessageStoreConfig().setFlushDiskType(FlushDiskType.ASYNC_FLUSH);
+
+        assertTrue(new ProgressSync(store).awaitLog());
+    }
+
+    private void useBrokerWith(String... keys) {
+        UnstartedBroker.stop(broker);
+        broker = UnstartedBroker.in(folder.resolve("other"), keys);
+        broker.setMessageStore(store);
+    }
+
+    private void assertFileFollowsLog(LongConsumer advance, Runnable persist, Callable<Long> stored) throws Exception {
+        advance.accept(1);
+        persist.run();
+        appendUnsynced();
+        advance.accept(2);
+        FutureTask<?> persisting = runUntilBlocked(persist);
+        assertEquals(1, stored.call());
+
+        advance.accept(3);
+        store.flush();
+        persisting.get();
+        assertEquals(2, stored.call());
+    }
+
+    private static FutureTask<?> runUntilBlocked(Runnable work) {
+        FutureTask<?> task = new FutureTask<>(work, true);
+        Thread thread = new Thread(task);
+        thread.start();
+        within("it waits or has ended").until(() -> task.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+        return task;
+    }
+
+    private void appendUnsynced() {
+        MessageExtBrokerInner copy = StoreReplica.message("copy", Map.of());
+        copy.setWaitStoreMsgOK(false);
+        assertTrue(store.putMessage(copy).isOk());
+    }
+}

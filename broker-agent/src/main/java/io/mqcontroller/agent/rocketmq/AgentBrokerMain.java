@@ -22,6 +22,7 @@ public final class AgentBrokerMain {
         Thread.setDefaultUncaughtExceptionHandler(new OutOfMemoryExit());
         try {
             BrokerArguments arguments = BrokerArguments.parse(args);
+            arguments.notices().forEach(notice -> System.err.println("mqbroker: " + notice));
             if (!arguments.starts()) {
                 // The logs may belong to a broker that runs, and RocketMQ's logging may write to standard output.
                 System.setProperty("rmq.logback.configurationFile", "companion.logback.xml");

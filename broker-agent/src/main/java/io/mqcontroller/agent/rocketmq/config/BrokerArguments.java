@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.config;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param check {@code --check}: whether to run the checks of a start instead of starting
  * @param proxy {@code --enable-proxy}: whether a proxy runs in the same process
  * @param proxyFile {@code -pc}: its configuration; empty: the installation's
+ * @param notices about arguments that have no effect
  */
 public record BrokerArguments(
         Optional<Path> file,
@@ -23,7 +25,8 @@ public record BrokerArguments(
         Optional<Print> print,
         boolean check,
         boolean proxy,
-        Optional<Path> proxyFile) {
+        Optional<Path> proxyFile,
+        List<String> notices) {
     static final String USAGE =
             "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m | --check]\n"
                     + "-p prints the effective value of all keys, -m of the important ones\n"
@@ -43,6 +46,7 @@ public record BrokerArguments(
         boolean check = false;
         boolean proxy = false;
         Path proxyFile = null;
+        List<String> notices = new ArrayList<>();
         while (!left.isEmpty()) {
             String option = left.pop();
             Optional<String> givenProxyFile = value(option, "-pc", "--proxyConfigPath", left);
@@ -62,6 +66,11 @@ public record BrokerArguments(
                 check = true;
             } else if (option.equals("--enable-proxy")) {
                 proxy = true;
+            } else if (option.matches("(?s)\\w[\\w.]*=.*")) {
+                // The value may be a secret.
+                notices.add(
+                        option.substring(0, option.indexOf('='))
+                                + " has no effect on the command line, as with RocketMQ's launcher; set it in the file given with -c");
             } else {
                 throw new IllegalArgumentException(option + " is not an option of mqbroker\n" + USAGE);
             }
@@ -75,7 +84,8 @@ public record BrokerArguments(
                 Optional.ofNullable(print),
                 check,
                 proxy,
-                Optional.ofNullable(proxyFile));
+                Optional.ofNullable(proxyFile),
+                List.copyOf(notices));
     }
 
     public boolean starts() {

@@ -21,7 +21,8 @@ class BrokerArgumentsTest {
                 List.of("--configFile", "/etc/broker.conf"),
                 List.of("--configFile=/etc/broker.conf"))) {
             assertEquals(
-                    new BrokerArguments(Optional.of(FILE), "", Optional.empty(), false, false, Optional.empty()),
+                    new BrokerArguments(
+                            Optional.of(FILE), "", Optional.empty(), false, false, Optional.empty(), List.of()),
                     BrokerArguments.parse(form.toArray(String[]::new)),
                     form.toString());
         }
@@ -31,7 +32,13 @@ class BrokerArgumentsTest {
     void nameServersAndPrintingAreOptions() {
         assertEquals(
                 new BrokerArguments(
-                        Optional.of(FILE), "a:9876;b:9876", Optional.of(Print.ALL), false, false, Optional.empty()),
+                        Optional.of(FILE),
+                        "a:9876;b:9876",
+                        Optional.of(Print.ALL),
+                        false,
+                        false,
+                        Optional.empty(),
+                        List.of()),
                 BrokerArguments.parse("-p", "-na:9876;b:9876", "-c", "/etc/broker.conf"));
         assertEquals(
                 Optional.of(Print.IMPORTANT),
@@ -48,7 +55,8 @@ class BrokerArgumentsTest {
                             Optional.empty(),
                             false,
                             true,
-                            Optional.of(Path.of("/etc/proxy.json"))),
+                            Optional.of(Path.of("/etc/proxy.json")),
+                            List.of()),
                     BrokerArguments.parse("-c/etc/broker.conf", "--enable-proxy", file));
         }
     }
@@ -56,12 +64,25 @@ class BrokerArgumentsTest {
     @Test
     void aCheckNeedsNoFileAndPrintsNoKeys() {
         assertEquals(
-                new BrokerArguments(Optional.empty(), "", Optional.empty(), true, false, Optional.empty()),
+                new BrokerArguments(Optional.empty(), "", Optional.empty(), true, false, Optional.empty(), List.of()),
                 BrokerArguments.parse("--check"));
         assertEquals(
                 Optional.of(FILE),
                 BrokerArguments.parse("--check", "-c/etc/broker.conf").file());
         assertRefused("usage: mqbroker", "-c", "x", "--check", "-p");
+    }
+
+    @Test
+    void aSettingOnTheCommandLineIsIgnoredWithANoticeThatOmitsItsValue() {
+        BrokerArguments arguments = BrokerArguments.parse("-n", "a:9876", "autoCreateTopicEnable=true", "-c", "/a=b");
+
+        assertEquals(Optional.of(Path.of("/a=b")), arguments.file());
+        assertEquals(
+                List.of(
+                        "autoCreateTopicEnable has no effect on the command line, as with RocketMQ's launcher; set it in the file given with -c"),
+                arguments.notices());
+        assertRefused("--port=1 is not an option", "-c", "x", "--port=1");
+        assertRefused("broker.conf is not an option", "broker.conf");
     }
 
     @Test

@@ -2,7 +2,10 @@ package io.mqcontroller.agent.rocketmq.routes;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.routes.ConfirmedRoutes.Registrant;
+import io.mqcontroller.agent.rocketmq.routes.ConfirmedRoutes.TopicRoute;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +21,6 @@ import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.body.RegisterBrokerBody;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigAndMappingSerializeWrapper;
 import org.apache.rocketmq.remoting.protocol.body.TopicConfigSerializeWrapper;
@@ -44,6 +46,8 @@ public final class RouteRegistration {
     /** By name server: the registered address, once those that it replaces are unregistered. */
     private final Map<String, String> completed = new ConcurrentHashMap<>();
 
+    private final Map<String, ConfirmedRoutes> routesByNameServer = new ConcurrentHashMap<>();
+
     public RouteRegistration(
             BrokerController broker,
             BooleanSupplier stopped,
@@ -58,19 +62,15 @@ public final class RouteRegistration {
         calls = new NameServerCalls(broker);
     }
 
+    /** @param oneway whether to return immediately; the name servers still respond, so that a missed call is known */
     public List<RegisterBrokerResult> register(TopicConfigSerializeWrapper topics, boolean oneway) {
         BrokerConfig config = broker.getBrokerConfig();
-        RegisterBrokerBody content = new RegisterBrokerBody();
-        TopicConfigAndMappingSerializeWrapper registered = TopicConfigAndMappingSerializeWrapper.from(topics);
-        registered.setDataVersion(unseenVersion(topics.getDataVersion()));
-        content.setTopicConfigSerializeWrapper(registered);
-        byte[] body = content.toJson().getBytes(StandardCharsets.UTF_8);
-        RegisterBrokerRequestHeader header = headerOf(config, body);
+        Registration registration = new Registration(TopicConfigAndMappingSerializeWrapper.from(topics));
         try {
             return calls.callAll(
                     broker.getBrokerOuterAPI().getRemotingClient().getAvailableNameSrvList(),
-                    address -> isCurrent(header) ? send(address, oneway, header, body) : Optional.empty(),
-                    config.getRegisterBrokerTimeoutMills());
+                    address -> isCurrent(registration.sender) ? send(address, registration) : Optional.empty(),
+                    oneway ? 0 : config.getRegisterBrokerTimeoutMills());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of();
@@ -88,20 +88,44 @@ public final class RouteRegistration {
         broker.getBrokerOuterAPI().registerSingleTopicAll(config.getBrokerName(), permitted, SINGLE_TOPIC_TIMEOUT_MS);
     }
 
-    /** A name server ignores changed topics under a version that it has seen, so a call that it missed would never be repaired. */
-    private DataVersion unseenVersion(DataVersion ofTopics) {
-        DataVersion version = new DataVersion();
-        version.assignNewOne(ofTopics);
-        version.setTimestamp(lastVersionWallMs.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis())));
-        return version;
+    /** Holds a copy of what one call registers. RocketMQ changes its table and version while the call waits for a name server. */
+    private final class Registration {
+        private final TopicConfigAndMappingSerializeWrapper topics = new TopicConfigAndMappingSerializeWrapper();
+        private final long unseenWallMs =
+                lastVersionWallMs.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis()));
+        private final Map<Long, byte[]> bodiesByVersion = new HashMap<>();
+        private final Map<String, TopicRoute> routes;
+        private final Registrant sender;
+
+        Registration(TopicConfigAndMappingSerializeWrapper given) {
+            topics.setTopicConfigTable(new ConcurrentHashMap<>(given.getTopicConfigTable()));
+            topics.setTopicQueueMappingInfoMap(given.getTopicQueueMappingInfoMap());
+            topics.getDataVersion().assignNewOne(given.getDataVersion());
+            routes = ConfirmedRoutes.routesOf(topics);
+            sender = new Registrant(
+                    broker.getBrokerAddr(),
+                    broker.getBrokerConfig().getBrokerId(),
+                    topics.getDataVersion().getStateVersion());
+        }
+
+        /** Name servers that have missed nothing share one body. */
+        synchronized byte[] body(long versionWallMs) {
+            return bodiesByVersion.computeIfAbsent(versionWallMs, timestamp -> {
+                topics.getDataVersion().setTimestamp(timestamp);
+                RegisterBrokerBody content = new RegisterBrokerBody();
+                content.setTopicConfigSerializeWrapper(topics);
+                return content.toJson().getBytes(StandardCharsets.UTF_8);
+            });
+        }
     }
 
-    private RegisterBrokerRequestHeader headerOf(BrokerConfig config, byte[] body) {
+    private RegisterBrokerRequestHeader headerOf(Registrant sender, byte[] body) {
+        BrokerConfig config = broker.getBrokerConfig();
         RegisterBrokerRequestHeader header = new RegisterBrokerRequestHeader();
         header.setClusterName(config.getBrokerClusterName());
         header.setBrokerName(config.getBrokerName());
-        header.setBrokerId(config.getBrokerId());
-        header.setBrokerAddr(broker.getBrokerAddr());
+        header.setBrokerId(sender.brokerId());
+        header.setBrokerAddr(sender.address());
         header.setHaServerAddr(broker.getHAServerAddr());
 
         header.setBodyCrc32(UtilAll.crc32(body));
@@ -113,19 +137,24 @@ public final class RouteRegistration {
     }
 
     /** A request may have waited for its name server. Each change of the role or the address brings a new one. */
-    private boolean isCurrent(RegisterBrokerRequestHeader header) {
+    private boolean isCurrent(Registrant sender) {
         return !stopped.getAsBoolean()
-                && header.getBrokerId() == broker.getBrokerConfig().getBrokerId()
-                && header.getBrokerAddr().equals(broker.getBrokerAddr());
+                && sender.brokerId() == broker.getBrokerConfig().getBrokerId()
+                && sender.address().equals(broker.getBrokerAddr());
     }
 
-    private Optional<RegisterBrokerResult> send(
-            String address, boolean oneway, RegisterBrokerRequestHeader header, byte[] body) {
-        boolean unchanged = header.getBrokerAddr().equals(completed.remove(address));
+    private Optional<RegisterBrokerResult> send(String address, Registration registration) {
+        Registrant sender = registration.sender;
+        ConfirmedRoutes routes = routesByNameServer.computeIfAbsent(address, first -> new ConfirmedRoutes());
+        byte[] body = registration.body(routes.onSending(sender, registration.routes, registration.unseenWallMs));
+        boolean unchanged = sender.address().equals(completed.remove(address));
         try {
-            Optional<RegisterBrokerResult> result = deliver(address, oneway, header, body);
-            if (unchanged || result.isPresent() && unregisterReplaced(address, header)) {
-                completed.put(address, header.getBrokerAddr());
+            Optional<RegisterBrokerResult> result = deliver(address, sender, body);
+            routes.onConfirmed(
+                    registration.routes,
+                    broker.getTopicConfigManager().getTopicConfigTable().keySet());
+            if (unchanged || unregisterReplaced(address, sender)) {
+                completed.put(address, sender.address());
             }
             return result;
         } catch (IllegalStateException e) {
@@ -137,19 +166,19 @@ public final class RouteRegistration {
     }
 
     /** Prefers the companion's connection, which keeps the route if this process is killed. */
-    private Optional<RegisterBrokerResult> deliver(
-            String nameServer, boolean oneway, RegisterBrokerRequestHeader header, byte[] body) {
+    private Optional<RegisterBrokerResult> deliver(String nameServer, Registrant sender, byte[] body) {
+        RegisterBrokerRequestHeader header = headerOf(sender, body);
         Optional<String> tunnel = tunnelTo.apply(nameServer);
         if (tunnel.isPresent()) {
             try {
-                return ServiceInternals.register(broker, tunnel.get(), oneway, header, body);
+                return ServiceInternals.register(broker, tunnel.get(), false, header, body);
             } catch (IllegalStateException e) {
-                if (!isCurrent(header)) {
+                if (!isCurrent(sender)) {
                     throw e;
                 }
             }
         }
-        return ServiceInternals.register(broker, nameServer, oneway, header, body);
+        return ServiceInternals.register(broker, nameServer, false, header, body);
     }
 
     /**
@@ -158,10 +187,9 @@ public final class RouteRegistration {
      *
      * @return false if the next registration has to try again
      */
-    private boolean unregisterReplaced(String nameServer, RegisterBrokerRequestHeader header)
-            throws InterruptedException {
-        for (String replaced : replacedBy.apply(header.getBrokerAddr())) {
-            if (!isCurrent(header)) {
+    private boolean unregisterReplaced(String nameServer, Registrant sender) throws InterruptedException {
+        for (String replaced : replacedBy.apply(sender.address())) {
+            if (!isCurrent(sender)) {
                 return false;
             }
             try {
@@ -169,9 +197,9 @@ public final class RouteRegistration {
                 broker.getBrokerOuterAPI()
                         .unregisterBroker(
                                 nameServer,
-                                header.getClusterName(),
+                                broker.getBrokerConfig().getBrokerClusterName(),
                                 replaced,
-                                header.getBrokerName(),
+                                broker.getBrokerConfig().getBrokerName(),
                                 slaveId.getAsLong());
             } catch (RemotingException | MQBrokerException e) {
                 new BrokerLog().warn("cannot unregister " + replaced + " from the name server " + nameServer, e);

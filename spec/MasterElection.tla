@@ -95,11 +95,16 @@ Record(new) ==
 (* The controllers. *)
 
 \* The first master is anybody; later ones are members of the set, and nobody before the lease is over. With AckAll the old
-\* master acknowledges nothing that the new one does not have: then there is no need to wait.
-Elect(r) ==
+\* master acknowledges nothing that the new one does not have: then there is no need to wait, and other members may stay.
+Keepable ==
+    IF Mutant = "KeepsOutsiders" THEN Replica
+    ELSE IF AckAll THEN record.set \ {record.master}
+    ELSE {}
+
+Elect(r) == \E kept \in SUBSET (Keepable \ {r}) :
     /\ record.epoch > 0 => r \in record.set \/ Mutant = "ElectOutsideTheSet"
     /\ AckAll \/ record.master \notin out \/ record.master = r \/ Mutant = "LeaseNotWaitedFor"
-    /\ Record([master |-> r, epoch |-> record.epoch + 1, set |-> {r}, setEpoch |-> record.setEpoch + 1])
+    /\ Record([master |-> r, epoch |-> record.epoch + 1, set |-> {r} \cup kept, setEpoch |-> record.setEpoch + 1])
     /\ UNCHANGED <<requests, out, lease, known, asked, promised, confirmed, log, has, acks, broken>>
 
 \* Both epochs must be those that are recorded. The same set again is a retry, and changes nothing.
@@ -185,15 +190,16 @@ Acknowledge(r) == \E n \in 1..Len(log[r]) :
     /\ broken' = (broken \/ (~AckAll /\ \E ack \in acks : ack[1] > known[r].epoch))
     /\ UNCHANGED <<record, history, requests, out, lease, known, asked, promised, confirmed, log, has>>
 
-\* One change at a time, of one member. Who joins has all that was acknowledged and all that may be: from now on it counts.
-AskForSet(r) == \E s \in Replica \ {r} :
+\* One change at a time: a member leaves, or a slave joins and may replace members. A joining slave has all that was acknowledged
+\* and all that may be: from now on it counts.
+AskForSet(r) == \E s \in Replica \ {r}, replaced \in SUBSET (known[r].set \ {r}) :
     /\ IsMaster(r)
     /\ asked[r] = {}
     /\ \/ s \in known[r].set
        \/ Mutant = "JoinsBehind"
        \/ \A n \in 1..Len(log[r]) :
             has[r][s] >= n \/ (log[r][n] = known[r].epoch /\ <<known[r].epoch, n>> \notin acks)
-    /\ LET new == IF s \in known[r].set THEN known[r].set \ {s} ELSE known[r].set \cup {s} IN
+    /\ LET new == IF s \in known[r].set THEN known[r].set \ {s} ELSE (known[r].set \ replaced) \cup {s} IN
         /\ asked' = [asked EXCEPT ![r] = new]
         /\ requests' = requests \cup
             {[from |-> r, epoch |-> known[r].epoch, setEpoch |-> known[r].setEpoch, set |-> new]}
@@ -261,6 +267,14 @@ Holds(r, ack) == Len(log[r]) >= ack[2] /\ log[r][ack[2]] = ack[1]
 
 \* C8, C20: whoever can be master next has all that was acknowledged.
 NothingAcknowledgedIsLost == AckAll => \A ack \in acks : \A r \in record.set : Holds(r, ack)
+
+\* As in KeptMembers, a master serves consumers only when its members have confirmed the log with which it began.
+Inherited(r) == SelectSeq(log[r], LAMBDA epoch : epoch < known[r].epoch)
+Serves(r) == Mutant = "ServesAtOnce" \/ \A s \in known[r].set \ {r} : has[r][s] >= Len(Inherited(r))
+
+\* C24: the next master has what consumers may have read of that log, acknowledged or not.
+MembersHaveWhatIsServed == \A r \in Replica :
+    IsMaster(r) /\ known[r].epoch = record.epoch /\ Serves(r) => \A s \in record.set : IsPrefix(Inherited(r), log[s])
 
 \* C23: an acknowledged message has MinInSync copies, at the acknowledgement and ever after.
 AcknowledgedHasMinimumCopies == AckAll => \A ack \in acks : Cardinality({r \in Replica : Holds(r, ack)}) >= MinInSync

@@ -35,7 +35,7 @@ class SpecificationTest {
 
     @Test
     void holdsWithTheRecommendedSettings() throws IOException, InterruptedException {
-        holds("MasterElection", "master-election-small-recommended", 40_000);
+        holds("MasterElection", "master-election-small-recommended", 120_000);
     }
 
     @Test
@@ -70,6 +70,8 @@ class SpecificationTest {
         "MasterElection, master-election-small-all-acks, JoinsBehind,            NothingAcknowledgedIsLost",
         "MasterElection, master-election-small-all-acks, ElectOutsideTheSet,     RecordsFollow",
         "MasterElection, master-election-small-recommended, MinimumOnlyAtAppend, AcknowledgedHasMinimumCopies",
+        "MasterElection, master-election-small-recommended, KeepsOutsiders,      NothingAcknowledgedIsLost",
+        "MasterElection, master-election-small-recommended, ServesAtOnce,        MembersHaveWhatIsServed",
     })
     void brokenRuleIsFound(String module, String model, String mutant, String violated)
             throws IOException, InterruptedException {

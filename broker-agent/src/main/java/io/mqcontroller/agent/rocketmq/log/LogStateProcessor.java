@@ -39,6 +39,12 @@ public final class LogStateProcessor implements NettyRequestProcessor {
     /** Each epoch and its start offset, all separated by spaces. */
     static final String EPOCHS = "epochs";
 
+    /** Two fields of a request that aligns: the slave's {@link LogSeal}. The response has {@link #HAS_SEAL} if this log holds it. */
+    static final String SEAL_OFFSET = "sealOffset";
+
+    static final String SEAL_HEADER = "sealHeader";
+    static final String HAS_SEAL = "hasSeal";
+
     private final BooleanSupplier leads;
     private final Supplier<List<EpochEntry>> epochs;
     private final LogRanges log;
@@ -51,6 +57,17 @@ public final class LogStateProcessor implements NettyRequestProcessor {
 
     public static boolean isForAlignment(RemotingCommand request) {
         return request.getExtFields() != null && request.getExtFields().containsKey(ALIGNS);
+    }
+
+    private boolean hasSeal(Map<String, String> fields) {
+        try {
+            return new LogSeal(
+                            Long.parseLong(fields.getOrDefault(SEAL_OFFSET, "-1")),
+                            fields.getOrDefault(SEAL_HEADER, ""))
+                    .isIn(log);
+        } catch (NumberFormatException malformed) {
+            return false;
+        }
     }
 
     private void addEpochs(Map<String, String> state) {
@@ -77,6 +94,9 @@ public final class LogStateProcessor implements NettyRequestProcessor {
                 FILE_SIZE,
                 Long.toString(log.fileSize()))));
         if (isForAlignment(request)) {
+            if (hasSeal(request.getExtFields())) {
+                state.getTable().put(HAS_SEAL, "true");
+            }
             addEpochs(state.getTable());
         }
         String from =

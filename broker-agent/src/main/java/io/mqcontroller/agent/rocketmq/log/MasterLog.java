@@ -14,12 +14,21 @@ public interface MasterLog {
      */
     record Epochs(List<EpochHistory.Start> starts, long end) {}
 
-    /** What each alignment needs to know of a master's log. */
-    record Outline(long fileSize, Epochs epochs, long begin) {}
+    /**
+     * What each alignment needs to know of a master's log.
+     *
+     * @param hasSeal whether it is known to hold the slave's {@link LogSeal}
+     */
+    record Outline(long fileSize, Epochs epochs, long begin, boolean hasSeal) {}
 
     /** Empty if the broker is no master. May wait for its promotion. */
     default Optional<Outline> outline() throws IOException, InterruptedException {
-        return leads() ? Optional.of(new Outline(fileSize(), epochs(), begin())) : Optional.empty();
+        return leads() ? Optional.of(new Outline(fileSize(), epochs(), begin(), false)) : Optional.empty();
+    }
+
+    /** The same, and checks the seal if that takes no further request. */
+    default Optional<Outline> outline(LogSeal seal) throws IOException, InterruptedException {
+        return outline();
     }
 
     /** Whether the broker is a master now; a broker that has just started is none, whatever it was before. */

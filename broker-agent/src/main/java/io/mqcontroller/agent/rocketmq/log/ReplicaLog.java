@@ -68,7 +68,18 @@ public final class ReplicaLog implements MasterLog {
     /** One request, unless the broker has an older agent or none. */
     @Override
     public Optional<Outline> outline() throws IOException, InterruptedException {
+        return requestOutline(group.request(AgentRequest.LOG_STATE.code()));
+    }
+
+    @Override
+    public Optional<Outline> outline(LogSeal seal) throws IOException, InterruptedException {
         RemotingCommand request = group.request(AgentRequest.LOG_STATE.code());
+        request.addExtField(LogStateProcessor.SEAL_OFFSET, Long.toString(seal.offset()));
+        request.addExtField(LogStateProcessor.SEAL_HEADER, seal.header());
+        return requestOutline(request);
+    }
+
+    private Optional<Outline> requestOutline(RemotingCommand request) throws IOException, InterruptedException {
         request.addExtField(LogStateProcessor.ALIGNS, "true");
         Map<String, String> state = state(request);
         if (!Boolean.parseBoolean(state.get(LogStateProcessor.LEADS))) {
@@ -77,7 +88,8 @@ public final class ReplicaLog implements MasterLog {
         return Optional.of(new Outline(
                 fileSizeIn(state),
                 state.containsKey(LogStateProcessor.EPOCHS) ? epochsIn(state) : epochs(),
-                beginIn(state)));
+                beginIn(state),
+                Boolean.parseBoolean(state.get(LogStateProcessor.HAS_SEAL))));
     }
 
     private Epochs epochsIn(Map<String, String> state) throws IOException {

@@ -80,7 +80,7 @@ class ReplicaLogTest {
                 Map.of("mappedFileSizeCommitLog", "1024", "epochs", "1 0 3 5000", "commitLogMaxOffset", "6000"));
         MasterLog.Epochs epochs = new MasterLog.Epochs(List.of(new Start(1, 0), new Start(3, 5_000)), 6_000);
         assertEquals(
-                new MasterLog.Outline(1_024, epochs, 4_096),
+                new MasterLog.Outline(1_024, epochs, 4_096, false),
                 logOfBrokerThatKnows(AgentRequest.LOG_STATE.code()).outline().orElseThrow());
         assertEquals(1, asked.size());
     }

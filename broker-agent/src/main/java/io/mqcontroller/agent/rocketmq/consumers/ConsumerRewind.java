@@ -21,6 +21,7 @@ import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,9 @@ public final class ConsumerRewind implements ReplicatedState {
     private final LongSupplier nanos;
     private final AtomicReference<@Nullable Watch> watch = new AtomicReference<>();
     private volatile boolean hasBeenSlave;
+
+    /** The newest epoch that the log had reached before the promotion. */
+    private int reachedEpoch;
 
     /**
      * Identifies one consumer of a queue. A group has no common position: the first member to arrive takes all queues, while their
@@ -78,11 +82,17 @@ public final class ConsumerRewind implements ReplicatedState {
     }
 
     @Override
+    public void beforeLead() {
+        reachedEpoch = ((AutoSwitchHAService) store.getHaService()).getLastEpoch();
+    }
+
+    @Override
     public void lead() {
         boolean newGroup = store.getStateMachineVersion() <= 1 && store.getMaxPhyOffset() == 0;
         // With all-ack, consumers read only what every in-sync slave has. A broker that has just started may have
-        // been a learner, or have lost the end of its log.
-        if (newGroup || (hasBeenSlave && ((AgentStoreConfig) store.getMessageStoreConfig()).wantsAllInSync())) {
+        // been a learner, or have lost the end of its log. One that has missed a master may lack that master's end.
+        boolean wasInSync = hasBeenSlave && reachedEpoch == store.getStateMachineVersion() - 1;
+        if (newGroup || (wasInSync && ((AgentStoreConfig) store.getMessageStoreConfig()).wantsAllInSync())) {
             return;
         }
         watch.set(new Watch(

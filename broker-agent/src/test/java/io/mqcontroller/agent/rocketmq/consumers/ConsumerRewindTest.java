@@ -163,7 +163,7 @@ class ConsumerRewindTest extends StoreScenario {
     @ValueSource(strings = {"seek", "reset", "much later", "all-ack"})
     void aChosenPositionIsLeftAlone(String how) throws Exception {
         master.store().getMessageStoreConfig().setAllAckInSyncStateSet(how.equals("all-ack"));
-        rewind.beforeFollow(new SlaveRole(2, 1, 1, "master:10911", ""));
+        succeedUnder(3);
         promoteAndWrite(100);
         if (how.equals("seek")) {
             serve(RequestCode.GET_MAX_OFFSET, Map.of());
@@ -200,6 +200,22 @@ class ConsumerRewindTest extends StoreScenario {
                         MessageModel.CLUSTERING,
                         ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET,
                         false);
+    }
+
+    @Test
+    void allAckDoesNotCoverAMasterWhoseLogThisReplicaNeverReached() throws Exception {
+        master.store().getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        succeedUnder(4);
+        promoteAndWrite(100);
+
+        assertRedirected(ResponseCode.PULL_OFFSET_MOVED, pull(30, 30));
+    }
+
+    /** The log has reached epoch 2. */
+    private void succeedUnder(int epoch) throws Exception {
+        rewind.beforeFollow(new SlaveRole(1, epoch - 1, 2, "master:10911", ""));
+        rewind.beforeLead();
+        master.lead(epoch, Set.of(1L));
     }
 
     private void promoteAndWrite(int messages) {

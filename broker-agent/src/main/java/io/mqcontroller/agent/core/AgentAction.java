@@ -213,8 +213,10 @@ public sealed interface AgentAction {
      *
      * @param acking the replicas whose confirmation a write needs under {@link AckRule#ALL_IN_SYNC}: while a change of
      *     the set is under way, the members of all sets that may be in force
+     * @param counted how many members count towards the minimum
      */
-    record UseSyncStateSet(int masterEpoch, SyncStateSet confirmed, SortedSet<Long> acking) implements AgentAction {
+    record UseSyncStateSet(int masterEpoch, SyncStateSet confirmed, SortedSet<Long> acking, int counted)
+            implements AgentAction {
         public UseSyncStateSet {
             acking = Collections.unmodifiableSortedSet(new TreeSet<>(acking));
         }

@@ -421,6 +421,7 @@ public final class AgentCore {
                 promises.untilMs(),
                 permit.fencings(),
                 search.controller(),
-                shared.problem);
+                shared.problem,
+                shared.isMaster() ? keeper.awaitsMembers() : roles.isSwitching() && roles.isElected());
     }
 }

@@ -15,6 +15,7 @@ import java.util.SortedSet;
  * @param leaseUntilMs end of the controller lease; {@link Long#MIN_VALUE}: none
  * @param controller the controller that it is connected to; empty: none
  * @param problem why it is not where it should be; empty: nothing known
+ * @param awaitsMembers it is a new master whose log may end in messages that a member of its SyncStateSet lacks
  */
 public record AgentStatus(
         AgentState state,
@@ -30,7 +31,8 @@ public record AgentStatus(
         long promisedUntilMs,
         long fencings,
         String controller,
-        String problem) {
+        String problem,
+        boolean awaitsMembers) {
     public AgentStatus {
         Objects.requireNonNull(state, "state");
     }

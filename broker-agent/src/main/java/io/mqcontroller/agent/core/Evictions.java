@@ -170,7 +170,7 @@ final class Evictions {
         return isAllAck()
                 && replicating + 1 < minimum
                 && othersAlive >= minimum
-                && members.stream().anyMatch(this::isAlive);
+                && members.stream().anyMatch(shared::isAlive);
     }
 
     /** Whether the other replicas should continue without this master. */
@@ -181,12 +181,12 @@ final class Evictions {
     /** When a member, or a slave that is joining, stops counting if nothing more is heard of it. */
     long leaveDueMs(long slave) {
         SlaveWatch watch = watch(slave);
-        if (keepsMembers && members.contains(slave) && isAlive(slave) && !watch.hasOtherData()) {
+        if (keepsMembers && members.contains(slave) && shared.isAlive(slave) && !watch.hasOtherData()) {
             return Long.MAX_VALUE;
         }
         boolean immediately = watch.isConnected()
                 ? straggling(slave).isOverdue(observedMs)
-                : straggling(slave).lags() || !isAlive(slave);
+                : straggling(slave).lags() || !shared.isAlive(slave);
         return immediately ? SharedState.NEVER : watch.leaveDueMs(shared.settings);
     }
 
@@ -216,7 +216,7 @@ final class Evictions {
     boolean suspectsExit() {
         return members.stream()
                 .anyMatch(id -> !watch(id).isConnected()
-                        && isAlive(id)
+                        && shared.isAlive(id)
                         && shared.nowMs < watch(id).leaveDueMs(shared.settings));
     }
 
@@ -237,10 +237,6 @@ final class Evictions {
 
     private boolean replicates(long slave, long withinMs) {
         return watch(slave).isConnected() && watch(slave).stalledMs(shared.nowMs) < withinMs;
-    }
-
-    private boolean isAlive(long slave) {
-        return shared.replica(slave).filter(ReplicaView::alive).isPresent();
     }
 
     /** The number of members that remain after the eviction of stragglers. */

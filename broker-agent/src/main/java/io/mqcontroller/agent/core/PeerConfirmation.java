@@ -43,6 +43,7 @@ final class PeerConfirmation implements AgentTask {
 
     private boolean mayAsk() {
         return shared.isMaster()
+                && lease.wasGranted()
                 && !shared.stopping
                 && shared.settings.leaseMode() == LeaseMode.SAFE
                 && keeper.acking().size() > 1

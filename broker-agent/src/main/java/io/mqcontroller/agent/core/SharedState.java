@@ -119,4 +119,9 @@ final class SharedState {
     Optional<ReplicaView> replica(long id) {
         return view.replica(id);
     }
+
+    /** Whether the leader considers the replica alive. */
+    boolean isAlive(long id) {
+        return replica(id).filter(ReplicaView::alive).isPresent();
+    }
 }

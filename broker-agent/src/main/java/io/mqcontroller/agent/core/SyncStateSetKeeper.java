@@ -3,12 +3,13 @@ package io.mqcontroller.agent.core;
 import io.mqcontroller.agent.core.AgentAction.Note.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Maintains the SyncStateSet of a master: slaves leave it as {@link Evictions} decides, and slaves that have caught up join it.
- * One change at a time; from before it is asked for until its outcome is known, writes are acknowledged by the union of
+ * Maintains the SyncStateSet of a master: slaves leave it as {@link Evictions} and {@link KeptMembers} decide, and slaves that have
+ * caught up join it. One change at a time; from before it is asked for until its outcome is known, writes are acknowledged by the union of
  * all sets that may be in force.
  *
  * <p>A slave joins in three steps: it has reached the confirm offset, or {@linkplain SlaveWatch#keepsUp keeps up}; the broker
@@ -42,6 +43,7 @@ final class SyncStateSetKeeper implements AgentTask {
     private SyncStateSet confirmed = SharedState.NOTHING_KNOWN.syncStateSet();
     private int epoch = SharedState.NO_EPOCH;
     private Evictions evictions;
+    private KeptMembers kept;
     private long startedMs;
     private Joining joining;
     private Change sent;
@@ -49,6 +51,7 @@ final class SyncStateSetKeeper implements AgentTask {
     private long joinDueMs = SharedState.NEVER;
     private long reportedMs;
     private SortedSet<Long> told = new TreeSet<>();
+    private int toldCount;
 
     /** @param markOffset what must be reached; -1 until the broker is known to count them */
     private record Joining(SortedSet<Long> slaves, long markOffset) {}
@@ -62,6 +65,7 @@ final class SyncStateSetKeeper implements AgentTask {
         this.search = search;
         this.promises = promises;
         evictions = new Evictions(shared);
+        kept = new KeptMembers(shared, confirmed.members());
     }
 
     SyncStateSet confirmed() {
@@ -71,6 +75,11 @@ final class SyncStateSetKeeper implements AgentTask {
     /** Whether a set other than the confirmed one may be in force. */
     boolean isChanging() {
         return !inDoubt.isEmpty();
+    }
+
+    /** Whether a member has yet to confirm the log with which this master began. */
+    boolean awaitsMembers() {
+        return kept.awaitsAny();
     }
 
     /** The replicas whose confirmation counts. */
@@ -95,6 +104,7 @@ final class SyncStateSetKeeper implements AgentTask {
         joinDueMs = SharedState.NEVER;
         reportedMs = shared.nowMs;
         confirmed = shared.view.syncStateSet();
+        kept = new KeptMembers(shared, confirmed.members());
         told = new TreeSet<>();
         tell();
     }
@@ -110,6 +120,7 @@ final class SyncStateSetKeeper implements AgentTask {
             return;
         }
         confirmed = recorded;
+        kept.observe(confirmed.members(), Set.of());
         inDoubt.clear();
         joining = null;
         sent = null;
@@ -120,11 +131,12 @@ final class SyncStateSetKeeper implements AgentTask {
     private void tell() {
         SortedSet<Long> acking = acking();
         told = acking;
-        shared.actions.add(new AgentAction.UseSyncStateSet(epoch, confirmed, acking));
+        toldCount = counted();
+        shared.actions.add(new AgentAction.UseSyncStateSet(epoch, confirmed, acking, toldCount));
     }
 
     private void tellIfChanged() {
-        if (!acking().equals(told)) {
+        if (!acking().equals(told) || counted() != toldCount) {
             tell();
         }
     }
@@ -138,9 +150,13 @@ final class SyncStateSetKeeper implements AgentTask {
             // The broker counts the slaves already, so the next report yields the mark.
             return reportedMs;
         }
+        boolean holdsWrites = shared.nowMs < startedMs + WriteAdmission.HOLD_MS;
+        if (kept.awaitsAny()) {
+            return reportedMs + (holdsWrites ? URGENT_LOOK_MS : LOOK_MS);
+        }
         long nextMs = evictions.sampleDueMs();
         if (sent == null && search.isWithLeader()) {
-            if (isBelowMinimum() && shared.nowMs < startedMs + WriteAdmission.HOLD_MS) {
+            if (isBelowMinimum() && holdsWrites) {
                 return reportedMs + URGENT_LOOK_MS;
             }
             nextMs = Math.min(nextMs, changeDueMs());
@@ -169,7 +185,11 @@ final class SyncStateSetKeeper implements AgentTask {
     }
 
     private boolean isBelowMinimum() {
-        return confirmed.members().size() < shared.report.minInSyncReplicas();
+        return counted() < shared.report.minInSyncReplicas();
+    }
+
+    private int counted() {
+        return kept.presentOf(confirmed.members()).size();
     }
 
     /** See {@link Evictions#suspectsExit}. */
@@ -183,7 +203,10 @@ final class SyncStateSetKeeper implements AgentTask {
             return;
         }
         reportedMs = shared.nowMs;
-        evictions.observe(confirmed.members());
+        evictions.observe(kept.presentOf(confirmed.members()));
+        if (kept.awaitsAny()) {
+            kept.observe(confirmed.members(), reached(shared.report.maxOffset()));
+        }
         shared.isolated = evictions.isIsolated();
         if (sent == null) {
             SortedSet<Long> leaving = leaving();
@@ -205,15 +228,18 @@ final class SyncStateSetKeeper implements AgentTask {
     }
 
     private SortedSet<Long> leaving() {
-        if (!shared.report.unfit().isEmpty()) {
-            // This master's own store may be what the slaves can't copy from, and only a member of the set can take its
-            // place.
-            return new TreeSet<>();
-        }
         SortedSet<Long> leaving = new TreeSet<>(confirmed.members());
         leaving.remove(shared.brokerId);
-        leaving.removeIf(id -> shared.nowMs < evictions.leaveDueMs(id));
+        leaving.removeIf(id -> shared.nowMs < leaveDueMs(id));
         return leaving;
+    }
+
+    private long leaveDueMs(long member) {
+        if (kept.awaits(member)) {
+            return kept.leaveDueMs(member);
+        }
+        // An unfit master's own store may be what the slaves cannot replicate, and only a member can take its place.
+        return shared.report.unfit().isEmpty() ? evictions.leaveDueMs(member) : Long.MAX_VALUE;
     }
 
     /**
@@ -249,7 +275,8 @@ final class SyncStateSetKeeper implements AgentTask {
             SortedSet<Long> wanted = new TreeSet<>(confirmed.members());
             wanted.addAll(ready);
             joining = null;
-            ask(wanted);
+            // In one change, so that a kept member that hangs costs no more than a join.
+            ask(kept.areDispensableIn(wanted) ? kept.presentOf(wanted) : wanted);
         } else if (joining.slaves.stream().anyMatch(id -> shared.nowMs >= evictions.leaveDueMs(id))) {
             joining.slaves.forEach(evictions::onEvicted);
             joining = null;

@@ -6,7 +6,8 @@ import java.util.SortedSet;
 /**
  * Computes until when the broker may take writes. There are three sources, of which the latest counts: a lease of the
  * controllers, being alone in the recorded SyncStateSet, the confirmation of all peers. None counts before the first
- * lease under an epoch, or before the agent's own promise to a peer has run out. The permit is a time, not a command: a
+ * lease under an epoch, while {@link KeptMembers} are awaited, or before the agent's own promise to a peer has run out.
+ * The permit is a time, not a command: a
  * process that was frozen wakes up fenced.
  */
 final class WriteFencing implements AgentTask {
@@ -67,6 +68,7 @@ final class WriteFencing implements AgentTask {
         // Until the first lease the controllers may elect a former member, which would lack what is written here.
         if (!shared.isMaster()
                 || !lease.wasGranted()
+                || keeper.awaitsMembers()
                 || shared.stopping
                 || shared.isolated
                 || shared.nowMs < promises.untilMs()) {

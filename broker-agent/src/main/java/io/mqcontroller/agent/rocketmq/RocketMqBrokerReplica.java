@@ -341,6 +341,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
+    public boolean supportsKeptMembers() {
+        return true;
+    }
+
+    @Override
     public Optional<LogExtent> logExtent() {
         return Optional.of(extent.extent());
     }

@@ -205,8 +205,7 @@ final class ActionExecutor implements AgentAction.Executor {
 
     @Override
     public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
-        parts.replica()
-                .acknowledgeBy(action.acking(), action.confirmed().members().size());
+        parts.replica().acknowledgeBy(action.acking(), action.counted());
     }
 
     @Override

@@ -242,7 +242,13 @@ public final class ControllerCodec {
     }
 
     private Candidacy.Builder candidacy() {
-        Candidacy.Builder candidacy = Candidacy.newBuilder().setAwaitsLease(true);
+        // A master that needs no slave accepts writes sooner if it begins alone.
+        boolean needsSlaves = replica.durability()
+                .filter(settings -> settings.allAck() && settings.minInSyncReplicas() > 1)
+                .isPresent();
+        Candidacy.Builder candidacy = Candidacy.newBuilder()
+                .setAwaitsLease(true)
+                .setKeepsMembers(needsSlaves && replica.supportsKeptMembers());
         replica.logExtent().ifPresent(log -> candidacy
                 .setMinOffset(log.minOffset())
                 .setDurableOffset(log.durableOffset())

@@ -155,6 +155,14 @@ public interface BrokerReplica {
         return 0;
     }
 
+    /**
+     * Whether {@link #becomeMaster} can take a SyncStateSet with slaves that have not connected yet. They may lack the end of the log, so
+     * consumers must not read it before the first permit. From any thread.
+     */
+    default boolean supportsKeptMembers() {
+        return false;
+    }
+
     /** Which part of the log the replica holds; empty if unknown. Called for each heartbeat, from any thread. */
     default Optional<LogExtent> logExtent() {
         return Optional.empty();

@@ -91,7 +91,8 @@ class ProbeServerTest {
 
     private static AgentStatus status(AgentState state, Long... inSync) {
         SyncStateSet set = SyncStateSet.of(1, List.of(inSync));
-        return new AgentStatus(state, 1, EPOCH, EPOCH, 2, set, set.members(), AckRule.ALL_IN_SYNC, 0, 0, 0, 0, "", "");
+        return new AgentStatus(
+                state, 1, EPOCH, EPOCH, 2, set, set.members(), AckRule.ALL_IN_SYNC, 0, 0, 0, 0, "", "", false);
     }
 
     private String call(String request) throws IOException {

@@ -25,6 +25,7 @@ public final class AgentWire {
         InvocationHandler reports = (replica, method, arguments) -> switch (method.getName()) {
             case "logExtent" -> Optional.of(log);
             case "durability" -> Optional.of(durability);
+            case "supportsKeptMembers" -> true;
             default -> InvocationHandler.invokeDefault(replica, method, arguments);
         };
         BrokerReplica replica = (BrokerReplica) Proxy.newProxyInstance(

@@ -401,8 +401,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     @Override
     public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
         if (broker.isMaster() && action.masterEpoch() == broker.roleEpoch()) {
-            broker.writes()
-                    .acknowledgeBy(action.acking(), action.confirmed().members().size());
+            broker.writes().acknowledgeBy(action.acking(), action.counted());
             broker.admission().onSyncStateSet(broker.writes().commitRule().hasMinimum(), broker.nowMs());
             simulation.invariants().onSetConfirmed(broker, broker.roleEpoch(), action.confirmed());
             // What waits may be acknowledged now; not from within a step of the agent.

@@ -38,6 +38,7 @@ class AgentSimulationTest {
     void staysSafeInEachScenario(long seed) {
         Simulation.of(seed).run();
         staysSafeUnderFrequentSwitchOvers(seed);
+        staysSafeWithAMinimum(seed);
         staysSafeWhenPromotionsFail(seed);
         staysSafeOverAGroupsLifecycle(seed);
     }
@@ -71,6 +72,13 @@ class AgentSimulationTest {
     @Tag("extended")
     void staysSafeUnderFrequentSwitchOvers(long seed) {
         Simulation.of(seed, Scenario.SWITCHOVERS).run();
+    }
+
+    @ParameterizedTest(name = "seed {0} with elections that keep members")
+    @MethodSource("firstSeeds")
+    @Tag("extended")
+    void staysSafeWithAMinimum(long seed) {
+        Simulation.of(seed, Scenario.RECOMMENDED).run();
     }
 
     @ParameterizedTest(name = "seed {0} with failing promotions")

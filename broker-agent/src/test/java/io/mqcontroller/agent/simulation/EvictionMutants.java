@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.ReplicaView;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +34,13 @@ final class EvictionMutants {
     /** The master knows only the zones that its current leader names. */
     static AgentInterference forgetsZones() {
         return beforeEachStep((agent, nowMs) -> ((Map<?, ?>) Reflection.field(evictions(agent), "zones")).clear());
+    }
+
+    /** A new master takes the members that its election has kept for present. */
+    static AgentInterference awaitsNoKeptMember() {
+        return beforeEachStep((agent, nowMs) -> ((Set<?>)
+                        Reflection.field(Reflection.field(Reflection.field(agent, "keeper"), "kept"), "awaited"))
+                .clear());
     }
 
     static AgentInterference noBackoff() {

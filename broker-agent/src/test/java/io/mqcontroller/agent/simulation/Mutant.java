@@ -83,6 +83,7 @@ enum Mutant implements Mutation {
             return 0;
         }
     },
+    KEPT_MEMBER_NOT_AWAITED(EvictionMutants::awaitsNoKeptMember, Scenario.of(ReplicationFaults.Kind.KEPT_MEMBER_LAGS)),
     JOINING_STRAGGLER_STAYS(
             EvictionMutants::measuresOnlyMembers, Scenario.of(ReplicationFaults.Kind.JOINING_SLAVE_HANGS)),
     STRAGGLER_MEASURED_AGAINST_THE_MASTER(Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)) {

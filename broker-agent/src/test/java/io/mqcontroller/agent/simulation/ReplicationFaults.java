@@ -6,6 +6,8 @@ import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.StragglerBacksOff;
 import io.mqcontroller.agent.simulation.invariant.WritesResume;
 import io.mqcontroller.agent.simulation.invariant.WritesSucceedInTime;
+import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.raft.simulation.Chance;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,11 @@ final class ReplicationFaults {
         REPLICATION_LINKS_AND_LEADER_LOST,
         LAST_REMOTE_SLAVE_HANGS,
         ONE_OF_TWO_REMOTE_SLAVES_HANGS,
-        SWITCHOVER
+        SWITCHOVER,
+        KEPT_MEMBER_LAGS,
+        KEPT_MEMBER_HANGS,
+        KEPT_MEMBER_IS_KILLED,
+        WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS
     }
 
     private final Simulation simulation;
@@ -119,6 +125,10 @@ final class ReplicationFaults {
             case LAST_REMOTE_SLAVE_HANGS -> inZones("a", "b", "a", this::hangAcrossALeaderChange);
             case ONE_OF_TWO_REMOTE_SLAVES_HANGS -> inZones("a", "b", "c", () -> failOneSlave(first::pause));
             case SWITCHOVER -> switchOver();
+            case KEPT_MEMBER_LAGS -> failOverWithALaggingMember();
+            case KEPT_MEMBER_HANGS -> failKeptMember(second::pause);
+            case KEPT_MEMBER_IS_KILLED -> failKeptMember(second::crash);
+            case WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS -> killWinnerWithItsFirstLease();
         }
     }
 
@@ -250,6 +260,43 @@ final class ReplicationFaults {
         require(new WritesSucceedInTime(first, JOIN_MS, simulation::virtualMs));
         require(new WritesResume(List.of(first), 1_000 + JOIN_MS, simulation::virtualMs));
         faults.switchOver(first, 3_000, 1_000);
+    }
+
+    private void failOverWithALaggingMember() {
+        simulation.network().slowDown(master, second, 100_000);
+        after(2_000, () -> {
+            require(new HealthySlavesStay(slaves));
+            master.crash();
+            whenBothAreKept(() -> require(new WritesResume(slaves, JOIN_MS, simulation::virtualMs)));
+        });
+    }
+
+    /** The old master takes its place, within the bounds of a switchover without a fault. */
+    private void failKeptMember(Runnable fault) {
+        switchOver();
+        whenBothAreKept(fault);
+    }
+
+    private void killWinnerWithItsFirstLease() {
+        faults.blockReplicationPort(first, UNTIL_HEALED_US);
+        faults.switchOver(first, 3_000, 1_000);
+        when("the winner has a lease", () -> first.status().orElseThrow().leaseUntilMs() > first.nowMs(), () -> {
+            first.crash();
+            require(new WritesResume(List.of(master, second), REPLACEMENT_MS, simulation::virtualMs));
+        });
+    }
+
+    private void whenBothAreKept(Runnable action) {
+        when("a slave is elected", () -> !group().isMaster(new BrokerId(master.brokerId())), () -> {
+            if (group().syncStateSet().members().size() != 2) {
+                throw new MissedDeadline("the election has not kept the other slave: " + group());
+            }
+            action.run();
+        });
+    }
+
+    private BrokerGroup group() {
+        return leader().group(master.group()).orElseThrow();
     }
 
     private void requireHealthyGroup() {

@@ -56,7 +56,7 @@ final class RoleMutants {
     }
 
     private static AgentAction using(AgentAction.UseSyncStateSet use, SortedSet<Long> acking) {
-        return new AgentAction.UseSyncStateSet(use.masterEpoch(), use.confirmed(), acking);
+        return new AgentAction.UseSyncStateSet(use.masterEpoch(), use.confirmed(), acking, use.counted());
     }
 
     /** Slaves outside the set count as caught up when they have reached the master's epoch. */

@@ -12,6 +12,8 @@ import java.util.function.Function;
 record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> script) {
     static final Scenario RANDOM = random(Plan::draw);
     static final Scenario SWITCHOVERS = random(chance -> Plan.draw(chance).withSwitchOversEvery(500));
+    static final Scenario RECOMMENDED =
+            random(chance -> Plan.draw(chance).withMinimum(chance).withSwitchOversEvery(2_000));
     static final Scenario FAILING_PROMOTIONS =
             random(chance -> Plan.draw(chance).withPromotionsFailingEvery(1_000));
     static final Scenario OLD_LOGS = random(chance -> Plan.draw(chance).with(new Upgrade(true, false)));

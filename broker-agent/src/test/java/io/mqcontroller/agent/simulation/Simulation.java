@@ -6,6 +6,7 @@ import io.mqcontroller.agent.simulation.invariant.EvictionKeepsTheFloor;
 import io.mqcontroller.agent.simulation.invariant.HoldIsBounded;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.Invariants;
+import io.mqcontroller.agent.simulation.invariant.MembersHaveWhatIsServed;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.simulation.Chance;
@@ -95,6 +96,7 @@ public final class Simulation {
         invariants.add(new EvictionKeepsTheFloor(plan.minInSyncReplicas(), plan.haMaxTimeSlaveNotCatchupMs()));
         invariants.add(new HoldIsBounded(plan.minInSyncReplicas(), this::virtualMs));
         if (plan.minInSyncReplicas() > 1) {
+            invariants.add(new MembersHaveWhatIsServed(brokers()));
             invariants.add(new AcknowledgedHasMinimumCopies(brokers(), plan.minInSyncReplicas()));
         }
     }

@@ -6,6 +6,8 @@ import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -93,16 +95,19 @@ public final class StoreRoleSwitch {
 
     public void becomeMaster(MasterRole role) throws RocksDBException, IOException {
         replication.setLocalBrokerId(role.brokerId());
-        replication.setSyncStateSet(role.syncStateSet());
         boolean wasMaster = leading != null;
         leaveRole();
         if (wasMaster) {
+            replication.setSyncStateSet(role.syncStateSet());
             require(replication.changeToMasterWhenLastRoleIsMaster(role.epoch()), "master", role.epoch());
         } else {
+            // With a disconnected member RocketMQ would not dispatch the end of the log, and reuse its queue offsets.
+            replication.setSyncStateSet(Set.of(role.brokerId()));
             replication.states().leaveRole();
             replication.states().beforeLead();
             require(replication.changeToMaster(role.epoch()), "master", role.epoch());
             replication.states().lead();
+            keepMembers(role);
             store.getBrokerConfig().setBrokerId(MixAll.MASTER_ID);
             readableUntil = store.getMaxPhyOffset();
             broker.prepareMasterServices();
@@ -112,6 +117,13 @@ public final class StoreRoleSwitch {
         leading = role;
         replication.states().afterLead();
         broker.announce(role.epoch(), Optional.of(role));
+    }
+
+    private void keepMembers(MasterRole role) {
+        Set<Long> slaves = new TreeSet<>(role.syncStateSet());
+        slaves.remove(role.brokerId());
+        replication.states().expect(slaves);
+        replication.setSyncStateSet(role.syncStateSet());
     }
 
     public void becomeSlave(SlaveRole role) throws InterruptedException {

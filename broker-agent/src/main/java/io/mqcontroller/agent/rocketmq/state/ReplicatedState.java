@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.state;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Takes one kind of broker state through role changes and truncations. {@link ReplicatedStates} calls all kinds in order.
@@ -26,6 +27,9 @@ public interface ReplicatedState {
 
     /** When the whole commit log is dispatched, and before the first write. */
     default void lead() throws IOException {}
+
+    /** After {@link #lead}. The election has kept these slaves in the SyncStateSet, so changes wait for them before they connect. */
+    default void expect(Set<Long> keptSlaves) {}
 
     /** When the broker has the master's role, also under a new epoch. Does not block. */
     default void afterLead() {}

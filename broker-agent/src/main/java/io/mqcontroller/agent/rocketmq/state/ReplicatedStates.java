@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -56,6 +57,13 @@ public final class ReplicatedStates implements ReplicatedState {
     public void lead() throws IOException {
         for (ReplicatedState state : forward) {
             state.lead();
+        }
+    }
+
+    @Override
+    public void expect(Set<Long> keptSlaves) {
+        for (ReplicatedState state : forward) {
+            state.expect(keptSlaves);
         }
     }
 

@@ -165,6 +165,18 @@ public final class BrokerTables implements ReplicatedState {
     }
 
     @Override
+    public void expect(Set<Long> keptSlaves) {
+        List<String> names = new ArrayList<>();
+        for (ReplicatedTable table : tables) {
+            names.add(table.name());
+        }
+        for (long slave : keptSlaves) {
+            // Until its first request it would pass for an older agent, for which no change waits.
+            slaves.onRequest(slave, names);
+        }
+    }
+
+    @Override
     public void afterLead() {
         parked.release();
     }

@@ -55,6 +55,27 @@ class StoreRoleSwitchTest extends StoreScenario {
     }
 
     @Test
+    void aPromotionWithAKeptMemberReusesNoQueueOffsetOfAnUnconfirmedTail() throws Exception {
+        StoreReplica third = new StoreReplica(folder.resolve("3"), 3, replicas).open();
+        third.follow(first, 1);
+        third.awaitAllOf(first);
+        third.disconnect();
+        second.disconnect();
+        long confirmed = first.ranges().end();
+        first.write("tail", 3);
+        second.copy(first, first.ranges().end(), confirmed);
+
+        second.lead(2, Set.of(2L, 3L));
+
+        assertEquals(13, second.store().getMaxOffsetInQueue("t", 0));
+        assertEquals(Set.of(2L, 3L), second.replication().commitRule().members());
+        third.follow(second, 2);
+        third.awaitAllOf(second);
+        assertReplicates(second, third);
+        second.awaitAllReadable();
+    }
+
+    @Test
     void aSlaveReconnectsAfterRocketMqHasClearedItsMastersAddress() throws Exception {
         second.store().updateHaMasterAddress(null);
         first.replication().destroyConnections();

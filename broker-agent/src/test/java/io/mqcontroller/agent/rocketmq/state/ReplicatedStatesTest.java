@@ -48,6 +48,7 @@ class ReplicatedStatesTest {
         states.leaveRole();
         states.beforeLead();
         states.lead();
+        states.expect(Set.of(2L));
         states.afterLead();
         states.beforeFollow(role);
         states.follow(role);

@@ -14,6 +14,7 @@ import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.tables.SlaveRoster;
+import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableReplica;
 import io.mqcontroller.proto.config.StoreFiles;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.TopicConfig;
@@ -65,6 +68,52 @@ class DurableTopicsTest {
 
         StoreInternals.putTopic(topics, compacted());
         assertFalse(durable.isDurable("t"), "an equal topic may have been created again");
+    }
+
+    @Test
+    void aChangeWaitsForAKeptMemberThatHasNotRequestedItsTablesYet() throws Exception {
+        BrokerController broker = UnstartedBroker.in(store);
+        Set<Long> members = ConcurrentHashMap.newKeySet();
+        members.addAll(Set.of(1L, 2L));
+        BrokerTables tables = new BrokerTables(
+                broker, new SyncedCopies(files()), () -> true, () -> members, () -> () -> true, (master, task) -> {});
+        StoreReplica log = new StoreReplica(store.resolve("log"), 1, new ConcurrentHashMap<>()).open();
+        broker.setMessageStore(log.store());
+        try {
+            ReplicatedTable locks = tables.replicate(new EmptyTable("locks"));
+            tables.beforeLead();
+            tables.expect(Set.of(2L));
+
+            CompletableFuture<Void> change = locks.asMaster(feed -> feed.replicated(60_000));
+            // The table's thread works in order.
+            locks.asMaster(feed -> feed.stored(60_000)).join();
+            assertFalse(change.isDone());
+
+            members.remove(2L);
+            tables.onMembersChanged();
+            change.join();
+        } finally {
+            tables.close();
+            log.close();
+        }
+    }
+
+    private record EmptyTable(String name) implements Table<String> {
+        @Override
+        public Map<String, String> entries() {
+            return Map.of();
+        }
+
+        @Override
+        public String encode(String value) {
+            return value;
+        }
+
+        @Override
+        public void put(String key, String encoded) {}
+
+        @Override
+        public void remove(String key) {}
     }
 
     @Test

@@ -19,6 +19,7 @@ public final class HoldIsBounded implements Invariant {
     private final LongSupplier nowMs;
     private final Map<String, Long> waitsSinceMs = new HashMap<>();
     private final Set<String> belowMinimum = new HashSet<>();
+    private final Set<String> promoting = new HashSet<>();
 
     public HoldIsBounded(int minimum, LongSupplier nowMs) {
         this.minimum = minimum;
@@ -29,11 +30,14 @@ public final class HoldIsBounded implements Invariant {
     public void onPromotionBegun(Broker broker) {
         waitsSinceMs.put(broker.name(), nowMs.getAsLong());
         belowMinimum.remove(broker.name());
+        promoting.add(broker.name());
     }
 
     @Override
     public void onSetConfirmed(Broker broker, int masterEpoch, SyncStateSet set) {
-        if (set.members().size() >= minimum) {
+        // The slaves of the first set have yet to connect.
+        int counted = promoting.remove(broker.name()) ? 1 : set.members().size();
+        if (counted >= minimum) {
             belowMinimum.remove(broker.name());
         } else if (belowMinimum.add(broker.name())) {
             waitsSinceMs.put(broker.name(), nowMs.getAsLong());

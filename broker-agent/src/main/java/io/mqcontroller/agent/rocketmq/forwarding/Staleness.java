@@ -19,10 +19,12 @@ public record Staleness(Supplier<AgentStatus> status, StoreRoleSwitch roles, Bro
         return now == null || !isMember(now) || !hasTables;
     }
 
-    /** Whether this broker has no role, or RocketMQ still takes it for the master although it was replaced. */
+    /** Whether this broker has no role, was replaced as master unknown to RocketMQ, or has messages that its successor could lack. */
     public boolean ofRole() {
         AgentStatus now = status.get();
-        return roles.leading() == null ? roles.following() == null : now.master() == 0 && !isMember(now);
+        return roles.leading() == null
+                ? roles.following() == null
+                : now.awaitsMembers() || (now.master() == 0 && !isMember(now));
     }
 
     /** Of the SyncStateSet, as far as the agent knows. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Decides elections of masters. A new master begins alone in the SyncStateSet, under a masterEpoch above all that were
+ * Decides elections of masters. A new master begins with its {@link FirstMembers}, under a masterEpoch above all that were
  * assigned or that a replica of the group has reported.
  */
 public final class ElectMaster {
@@ -165,14 +165,14 @@ public final class ElectMaster {
         // An epoch that was reported without an election known here: the controllers have lost their data.
         boolean lost = !group.everElected() && reportedNext > group.masterEpoch() + 1;
         int masterEpoch = lost ? epochAfterLoss(reportedNext) : reportedNext;
-        SyncStateSet alone = group.syncStateSet().shrunkTo(choice.winner());
+        SyncStateSet set = group.syncStateSet().changedTo(FirstMembers.of(group, live, choice));
         return recorded(
                 group,
                 new MetadataRecord.MasterChanged(
                         group.key(),
                         Optional.of(choice.winner()),
                         masterEpoch,
-                        lost ? setAfterLoss(alone, masterEpoch) : alone,
+                        lost ? setAfterLoss(set, masterEpoch) : set,
                         reason,
                         choice.unclean()));
     }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /**
  * Decides which replicas stay electable after an election.
  *
- * <p>An election shrinks the SyncStateSet to its winner, because the others lack what the winner writes. A winner that waits for
+ * <p>An election shrinks the SyncStateSet to its {@link FirstMembers}, because the others lack what the winner writes. A winner that waits for
  * its first lease has written nothing until the leader grants it. Until then, electing a former member is as safe as if that
  * member had won.
  */
@@ -34,7 +34,7 @@ public final class OpenPromotion {
             return Optional.empty();
         }
         SortedSet<BrokerId> former = new Candidates(before, live).members();
-        former.remove(winner);
+        former.removeAll(change.syncStateSet().members());
         boolean groupIsEmpty = live.of(winner).maxOffset() == 0
                 && (!before.everElected()
                         || before.promotion().filter(Promotion::groupIsEmpty).isPresent());

@@ -8,10 +8,22 @@ package io.mqcontroller.controller.state;
  * @param backlogOffset no message before it is both unconsumed and unexpired
  * @param tailKept the last start lost no unflushed message that the broker had confirmed
  * @param awaitsLease as master it accepts no write under a masterEpoch before it was granted a lease under that epoch
+ * @param keepsMembers an election may keep it in the SyncStateSet, or keep other members with it as master
  */
-public record Candidacy(long minOffset, long durableOffset, long backlogOffset, boolean tailKept, boolean awaitsLease) {
+public record Candidacy(
+        long minOffset,
+        long durableOffset,
+        long backlogOffset,
+        boolean tailKept,
+        boolean awaitsLease,
+        boolean keepsMembers) {
     /** Of an unmodified broker, or of an agent that does not report this. */
     public static final Candidacy UNKNOWN = new Candidacy(-1, -1, -1, false, false);
+
+    /** Of a replica that begins alone as master. */
+    public Candidacy(long minOffset, long durableOffset, long backlogOffset, boolean tailKept, boolean awaitsLease) {
+        this(minOffset, durableOffset, backlogOffset, tailKept, awaitsLease, false);
+    }
 
     /** Whether this log begins after a message of the other that is neither consumed nor expired. */
     public boolean lacksBacklogOf(Candidacy other) {

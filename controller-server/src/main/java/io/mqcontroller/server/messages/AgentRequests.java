@@ -190,7 +190,8 @@ public final class AgentRequests {
                 said.hasDurableOffset() ? Math.max(-1, said.getDurableOffset()) : -1,
                 said.hasBacklogOffset() ? Math.max(-1, said.getBacklogOffset()) : -1,
                 said.getTailKept(),
-                said.getAwaitsLease());
+                said.getAwaitsLease(),
+                said.getKeepsMembers());
     }
 
     public BrokerEnded brokerEnded(BrokerEndedRequest request) throws BadRequestException {

@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * Holds the settings of a broker that change what its clients get. A client that moves between brokers with different values may be
  * rejected, or may miss messages.
  *
- * @param changed {@link #ACL}, and the values that differ from their defaults
+ * @param changed {@link #ACL}, {@link #PERMISSION}, and the values that differ from their defaults
  */
 @NullMarked
 public record ClientSettings(Map<String, String> changed) {
 
     /** Stands for {@code aclEnable}, {@code authenticationEnabled} and {@code authorizationEnabled}. */
     public static final String ACL = "acl";
+
+    /** Has no default, so that it is unknown for an agent that does not report it. */
+    public static final String PERMISSION = "brokerPermission";
 
     /** The value of a key that the broker's release lacks. */
     public static final String UNSUPPORTED = "(unsupported)";
@@ -43,6 +46,7 @@ public record ClientSettings(Map<String, String> changed) {
             authorizationWhitelist=
             autoCreateSubscriptionGroup=true
             autoCreateTopicEnable=true
+            brokerPermission=(unsupported)
             brokerTopicEnable=true
             clusterTopicEnable=true
             defaultMessageRequestMode=PULL
@@ -91,6 +95,7 @@ public record ClientSettings(Map<String, String> changed) {
 
     /** Limits that take nothing from clients when they rise. */
     private static final Set<String> LIMITS = Set.of(
+            "defaultTopicQueueNums",
             "fileReservedTime",
             "maxLiteSubscriptionCount",
             "maxLmqConsumeQueueNum",
@@ -102,23 +107,33 @@ public record ClientSettings(Map<String, String> changed) {
 
     /** Switches that only serve more requests when they are on. */
     private static final Set<String> FEATURES = Set.of(
+            "allowRecallWhenBrokerNotWriteable",
             "autoCreateSubscriptionGroup",
             "autoCreateTopicEnable",
             "brokerTopicEnable",
             "clusterTopicEnable",
+            "enableBroadcastOffsetStore",
+            "enableLmq",
+            "enableMixedMessageType",
+            "enableMultiDispatch",
             "enablePropertyFilter",
+            "enableRegisterProducer",
             "litePullMessageEnable",
+            "longPollingEnable",
             "messageIndexEnable",
+            "notifyConsumerIdsChangedEnable",
             "recallMessageEnable",
+            "retrieveMessageFromPopRetryTopicV1",
             "timerWheelEnable");
 
-    /** Switches that only reject more requests when they are on. */
+    /** Switches that only reject more requests, or drop more messages, when they are on. */
     private static final Set<String> RESTRICTIONS = Set.of(
             "disableConsumeIfConsumerReadSlowly",
             "enableLmqQuota",
             "enablePopMessageThreshold",
             "rejectPullConsumerEnable",
-            "rejectTransactionMessage");
+            "rejectTransactionMessage",
+            "skipWhenCKRePutReachMaxTimes");
 
     /** One setting of two brokers. */
     public record Difference(String key, String from, String to) {}
@@ -209,7 +224,9 @@ public record ClientSettings(Map<String, String> changed) {
             String from = get(key);
             String to = other.get(key);
             boolean unused = from.equals("false") || (from.equals(defaultOf(key)) && !from.equals("true"));
+            // Operators close a broker in order to move its clients, so the commands check the permission themselves.
             if (!from.equals(to)
+                    && !key.equals(PERMISSION)
                     && !from.equals(UNSUPPORTED)
                     && !(to.equals(UNSUPPORTED) && unused)
                     && !isGain(key, from, to)) {

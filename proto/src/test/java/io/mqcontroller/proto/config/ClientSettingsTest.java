@@ -39,6 +39,8 @@ class ClientSettingsTest {
     @CsvSource({
         "fileReservedTime, 48, 72",
         "maxMessageSize, 4194304, 16777216",
+        "defaultTopicQueueNums, 4, 8",
+        "longPollingEnable, false, true",
         "enablePropertyFilter, false, true",
         "rejectTransactionMessage, true, false"
     })
@@ -54,6 +56,12 @@ class ClientSettingsTest {
     void otherChangesDifferInBothDirections(String key, String one, String other) {
         assertEquals(1, with(key, one).differencesTo(with(key, other)).size());
         assertEquals(1, with(key, other).differencesTo(with(key, one)).size());
+    }
+
+    @Test
+    void thePermissionDoesNotCountWhenClientsMove() {
+        assertEquals(List.of(), with("brokerPermission", "4").differencesTo(with("brokerPermission", "6")));
+        assertEquals(List.of(), with("brokerPermission", "6").differencesTo(DEFAULTS));
     }
 
     private static ClientSettings with(String key, String value) {

@@ -58,6 +58,6 @@ class EffectiveSettingsTest {
                 new TreeMap<>(EffectiveSettings.read(parts).changed());
 
         reported.values().removeIf(ClientSettings.UNSUPPORTED::equals);
-        assertEquals(Map.of("acl", "none", "maxMessageSize", "65536"), reported);
+        assertEquals(Map.of("acl", "none", "brokerPermission", "6", "maxMessageSize", "65536"), reported);
     }
 }

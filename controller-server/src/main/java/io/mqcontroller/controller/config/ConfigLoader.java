@@ -7,6 +7,7 @@ import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.raft.core.NodeId;
 import io.mqcontroller.raft.transport.HostPort;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,7 @@ public final class ConfigLoader {
         }
         loader.readEnvironment(environment, home);
         loader.readJavaOptions();
+        loader.chooseDefaultStore();
         loader.readChanges();
         if (file.isPresent()) {
             loader.rejectBrokerFile(file.get());
@@ -191,6 +193,42 @@ public final class ConfigLoader {
                                         + " cause=\"names no configuration key\""));
             }
         });
+    }
+
+    /**
+     * Gives each controller on one machine a store of its own, because RocketMQ's sample files name none. An existing store is kept,
+     * even if the peers have changed: a controller that began again with an empty one would forget its votes.
+     */
+    private void chooseDefaultStore() {
+        if (!allParse(Settings.PEERS, Settings.SELF, Settings.STORE)
+                || !values.get(Settings.STORE.name()).origin().equals(EffectiveValues.DEFAULT)) {
+            return;
+        }
+        EffectiveValues read = new EffectiveValues(values);
+        HostPort self = read.get(Settings.PEERS).get(new NodeId(read.get(Settings.SELF)));
+        if (self == null) {
+            return;
+        }
+        boolean sharesMachine = read.get(Settings.PEERS).values().stream()
+                        .filter(member ->
+                                member.host().equals(self.host()) || (member.isLoopback() && self.isLoopback()))
+                        .count()
+                > 1;
+        Path common = read.get(Settings.STORE);
+        Path own = common.resolve(read.get(Settings.SELF));
+        boolean onlyOneExists = holdsStore(own) != holdsStore(common);
+        if (onlyOneExists ? holdsStore(own) : sharesMachine) {
+            values.put(Settings.STORE.name(), new Value(own.toString(), followsFrom(Settings.PEERS)));
+        } else if (sharesMachine) {
+            notices.add("event=default_store_exists path=\"" + common
+                    + "\" cause=\"only the controller that created this store can"
+                    + " use it; set controllerStorePath for the others on this machine\"");
+        }
+    }
+
+    /** The history remains when an operator moves the Raft log away. */
+    private static boolean holdsStore(Path directory) {
+        return Files.exists(directory.resolve("raft")) || Files.exists(directory.resolve("history"));
     }
 
     private void readChanges() {

@@ -169,8 +169,11 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
                 .filter(member -> hostOf(cluster, member).equals(host))
                 .toList();
         if (onHost.size() > 1) {
-            String store =
-                    template.find("controllerStorePath").orElse(cluster.store().toString());
+            // The default already ends with the id of the controller whose file was given.
+            Path common = cluster.store().endsWith(cluster.self().value())
+                    ? cluster.store().resolveSibling("")
+                    : cluster.store();
+            String store = template.find("controllerStorePath").orElse(common.toString());
             keys.put("controllerStorePath", store + "/" + id);
             if (template.find("httpListenPort").isPresent() && cluster.get(Settings.HTTP_PORT) != 0) {
                 keys.put("httpListenPort", Integer.toString(cluster.get(Settings.HTTP_PORT) + onHost.indexOf(id)));

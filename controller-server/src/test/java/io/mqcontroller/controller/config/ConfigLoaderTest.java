@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigLoaderTest {
     private static final String ONE_OF_THREE =
@@ -62,11 +64,39 @@ class ConfigLoaderTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "a, a, , n1",
+        "localhost, 127.0.0.2, , n1",
+        "a, b, , ''",
+        "a, a, n0/raft, n1",
+        "a, a, dledger-n1, n1",
+        "a, a, raft, ''",
+        "a, a, history, ''",
+        "a, b, n1/raft, n1",
+        "a, a, raft n1/raft, n1",
+        "a, b, raft n1/raft, ''"
+    })
+    void controllersOnOneMachineGetTheirOwnDefaultStoresUnlessOneExists(
+            String host0, String host1, String existing, String chosen) throws Exception {
+        Path common = folder.resolve("DLedgerController");
+        for (String entry : existing == null ? new String[0] : existing.split(" ", -1)) {
+            Files.createDirectories(common.resolve(entry));
+        }
+        Path file = file("controllerDLegerGroup=g\ncontrollerDLegerSelfId=n1\ncontrollerDLegerPeers=n0-" + host0
+                + ":1;n1-" + host1 + ":2");
+
+        assertEquals(
+                common.resolve(chosen),
+                ConfigLoader.loadWithoutTls(file, Map.of(), folder.toString()).store());
+    }
+
     @Test
     void defaultsAreThoseOfTheDocuments() throws Exception {
         Loaded loaded = load(ONE_OF_THREE);
 
-        assertEquals(Path.of("/home/of/user/DLedgerController"), loaded.config().store());
+        assertEquals(
+                Path.of("/home/of/user/DLedgerController/n1"), loaded.config().store());
         assertEquals("0.0.0.0", loaded.config().get(Settings.HTTP_HOST));
         assertEquals(9881, loaded.config().get(Settings.HTTP_PORT));
         assertEquals(
@@ -136,7 +166,8 @@ class ConfigLoaderTest {
     void aKeyWithoutAValueIsNotGiven() throws Exception {
         Loaded loaded = load(ONE_OF_THREE + "controllerStorePath=\nconfigBlackList=\n");
 
-        assertEquals(Path.of("/home/of/user/DLedgerController"), loaded.config().store());
+        assertEquals(
+                Path.of("/home/of/user/DLedgerController/n1"), loaded.config().store());
         assertMistakes(ONE_OF_THREE.replace("SelfId = n1", "SelfId ="), "controllerDLegerSelfId is missing");
     }
 

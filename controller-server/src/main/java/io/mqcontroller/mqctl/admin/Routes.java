@@ -3,12 +3,15 @@ package io.mqcontroller.mqctl.admin;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.client.ExitCode;
+import io.mqcontroller.wire.remoting.BlockingConnection;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import javax.net.SocketFactory;
 
 /**
  * Holds what a name server knows, which includes the groups that have no controller.
@@ -46,6 +49,14 @@ public record Routes(List<Group> groups, Map<String, Set<String>> pinnedQueues) 
             }
         }
         throw failure;
+    }
+
+    /** Returns when a name server has given any response to a request without TLS and credentials. */
+    public static void ping(Endpoint server, int timeoutMs) throws IOException {
+        try (BlockingConnection connection =
+                new BlockingConnection(server.host(), server.port(), SocketFactory.getDefault(), timeoutMs)) {
+            connection.call(AdminRequest.GET_BROKER_CLUSTER_INFO.request());
+        }
     }
 
     private static List<Group> groups(AdminClient client, Endpoint server) throws CallException {

@@ -1,29 +1,18 @@
 package io.mqcontroller.mqctl.doctor;
 
-import io.mqcontroller.mqctl.admin.AdminClient;
-import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.group.Groups;
-import io.mqcontroller.mqctl.group.NameServers;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.ReplicaDetails;
-import io.mqcontroller.wire.client.CallException;
-import io.mqcontroller.wire.client.Endpoint;
 import io.mqcontroller.wire.tls.Certificates;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.NullMarked;
 
 /** Collects when the certificates that are in use expire. */
@@ -70,45 +59,12 @@ final class CertificateExpiries {
                                 .toEpochMilli());
             }
         } catch (IOException e) {
-            addUnknown("this operator", String.valueOf(e.getMessage()));
+            addUnknown("this operator", String.valueOf(e.getMessage()), "check the file of --cert");
         }
     }
 
-    /** Name servers report to no controller, so each is asked for a handshake. */
-    void addNameServers(Session session, AdminOptions options) {
-        try (AdminClient client = options.client(session)) {
-            for (Endpoint server : NameServers.of(session, options, client, "")) {
-                try {
-                    add(
-                            "name server " + server,
-                            servedBy(server, session.timeoutMs())
-                                    .getNotAfter()
-                                    .toInstant()
-                                    .toEpochMilli());
-                } catch (IOException | GeneralSecurityException e) {
-                    addUnknown("name server " + server, String.valueOf(e.getMessage()));
-                }
-            }
-        } catch (CallException e) {
-            addUnknown("name servers", "no master has named them; give --namesrv");
-        }
-    }
-
-    /** Sends nothing over the connection. It accepts any certificate, so that it can read an expired one. */
-    private static X509Certificate servedBy(Endpoint server, int timeoutMs)
-            throws IOException, GeneralSecurityException {
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-        try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
-            socket.setSoTimeout(timeoutMs);
-            socket.connect(new InetSocketAddress(server.host(), server.port()), timeoutMs);
-            socket.startHandshake();
-            return (X509Certificate) socket.getSession().getPeerCertificates()[0];
-        }
-    }
-
-    private void addUnknown(String holder, String why) {
-        unknown.add(new Finding(WHAT, holder + ": the expiry is unknown (" + why + ")", ""));
+    void addUnknown(String holder, String why, String remedy) {
+        unknown.add(Finding.warn(WHAT, holder + ": the expiry is unknown (" + why + ")", remedy));
     }
 
     /** @param brief whether the certificates that are valid for long enough share one finding */

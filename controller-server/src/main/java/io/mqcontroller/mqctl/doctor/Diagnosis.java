@@ -35,7 +35,9 @@ final class Diagnosis {
         cluster.problems().ifPresent(this::groups);
         versions(nodes);
         clocks(nodes);
-        configurations(configurations);
+        if (!configurations.isEmpty()) {
+            configurations(configurations);
+        }
         metrics.forEach(this::machine);
     }
 

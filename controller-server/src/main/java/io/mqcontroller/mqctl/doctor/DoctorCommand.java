@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +53,7 @@ public final class DoctorCommand extends SessionCommand {
     private AdminOptions admin = new AdminOptions();
 
     private final CertificateExpiries certificates = new CertificateExpiries();
+    private boolean brokersHaveCertificates;
 
     @Override
     public Integer call() throws CallException {
@@ -66,11 +68,16 @@ public final class DoctorCommand extends SessionCommand {
                 .toList();
         Map<Endpoint, String> ids = new TreeMap<>((one, other) -> one.toString().compareTo(other.toString()));
         cluster.nodes().forEach(node -> ids.put(node.endpoint(), node.name()));
-        Diagnosis diagnosis = new Diagnosis(
-                cluster, metrics(controllers, answering, ids), configurations(controllers, answering, ids));
+        Map<String, MetricsText> metrics = metrics(controllers, answering, ids);
+        Map<String, Map<String, String>> configurations = configurations(controllers, answering, ids);
+        Diagnosis diagnosis = new Diagnosis(cluster, metrics, configurations);
         boolean brief = session().isForPeople() && !listAll;
         List<Finding> findings = new ArrayList<>(brief ? diagnosis.summary() : diagnosis.findings());
+        List<String> asked = answering.stream().map(ids::get).toList();
+        unchecked("the disk and the limits", asked, metrics.keySet()).ifPresent(findings::add);
+        unchecked("the configuration", asked, configurations.keySet()).ifPresent(findings::add);
         cluster.leader().ifPresent(leader -> findings.addAll(brokers(controllers, leader.getWallMs())));
+        findings.addAll(new NameServerCheck(session(), certificates, brokersHaveCertificates).findings(admin));
         findings.addAll(security(controllers, answering, ids));
         certificates.addOperator(session());
         findings.addAll(certificates.findings(Instant.now(), brief));
@@ -84,15 +91,25 @@ public final class DoctorCommand extends SessionCommand {
         return Finding.exitCode(findings);
     }
 
+    /** A check that could not run must not look like one that has passed. */
+    private static Optional<Finding> unchecked(String what, List<String> asked, Set<String> answered) {
+        List<String> missing =
+                asked.stream().filter(id -> !answered.contains(id)).toList();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.warn(
+                        "not checked",
+                        "cannot read " + what + " of " + String.join(", ", missing),
+                        "repeat the command as an administrator"));
+    }
+
     private List<Finding> brokers(Controllers controllers, long nowWallMs) {
         try {
             List<GroupDetails> groups = Groups.all(controllers, "");
             certificates.addBrokers(groups);
-            if (groups.stream()
+            brokersHaveCertificates = groups.stream()
                     .flatMap(group -> group.getReplicasList().stream())
-                    .anyMatch(replica -> replica.getCertificateExpiryMs() > 0)) {
-                certificates.addNameServers(session(), admin);
-            }
+                    .anyMatch(replica -> replica.getCertificateExpiryMs() > 0);
             List<Finding> findings = new ArrayList<>(new GroupRisks(groups, nowWallMs).findings());
             for (String warning : ReplicaRelease.warnings(ReplicaRelease.of(groups))) {
                 findings.add(new Finding(

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -142,6 +143,13 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         lacking.clear();
         slaves.invalidate();
         server = new QueueServer(store, queues, dispatcher, slaves);
+    }
+
+    @Override
+    public void expect(Set<Long> keptSlaves) {
+        if (supported) {
+            slaves.expect(keptSlaves);
+        }
     }
 
     @Override

@@ -24,6 +24,9 @@ final class SlaveComparisons {
     private final Map<Long, Link> links = new ConcurrentHashMap<>();
     private volatile long firstValid;
 
+    /** The members that the election has kept, until their first comparison with this master. */
+    private final Set<Long> expected = ConcurrentHashMap.newKeySet();
+
     private record Report(long mark, long atNanos) {}
 
     private record Link(Object connection, long sinceNanos) {}
@@ -49,8 +52,17 @@ final class SlaveComparisons {
         firstValid = nextMark();
     }
 
+    void expect(Set<Long> keptSlaves) {
+        expected.clear();
+        expected.addAll(keptSlaves);
+    }
+
     void onReport(long slaveId, long compared) {
-        reports.put(slaveId, new Report(compared, nanoTime.getAsLong()));
+        Report report = new Report(compared, nanoTime.getAsLong());
+        reports.put(slaveId, report);
+        if (isValid(report)) {
+            expected.remove(slaveId);
+        }
     }
 
     /**
@@ -71,9 +83,10 @@ final class SlaveComparisons {
 
     /** Whether one of these slaves counts as equal only by a comparison from before this mark. */
     boolean anyLags(Set<Long> slaveIds, long wanted) {
-        return slaveIds.stream()
-                .map(reports::get)
-                .anyMatch(report -> isRecent(report) && isValid(report) && report.mark() < wanted);
+        return slaveIds.stream().anyMatch(expected::contains)
+                || slaveIds.stream()
+                        .map(reports::get)
+                        .anyMatch(report -> isRecent(report) && isValid(report) && report.mark() < wanted);
     }
 
     private boolean isRecent(Report report) {

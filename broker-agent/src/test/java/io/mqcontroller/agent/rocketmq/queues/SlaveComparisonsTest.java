@@ -12,6 +12,17 @@ class SlaveComparisonsTest {
     private final SlaveComparisons slaves = new SlaveComparisons(1_000, () -> nowNanos);
 
     @Test
+    void aDeletionWaitsForAKeptMemberThatHasNotComparedYet() {
+        slaves.expect(Set.of(2L));
+        long mark = slaves.nextMark();
+        slaves.onReport(2, SlaveComparisons.NO_MARK);
+        assertTrue(slaves.anyLags(Set.of(2L), mark));
+
+        slaves.onReport(2, mark);
+        assertFalse(slaves.anyLags(Set.of(2L), mark));
+    }
+
+    @Test
     void aSlaveThatNeverAsksDelaysNothing() {
         assertFalse(slaves.isComparing(2, connection));
         assertFalse(slaves.anyLags(Set.of(2L), slaves.nextMark()));

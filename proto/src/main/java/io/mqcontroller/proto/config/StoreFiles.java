@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,7 @@ public record StoreFiles(
     static final long DEFAULT_CONSUME_QUEUE_FILE_BYTES = 6_000_000;
 
     private static final long DEFAULT_TIMER_LOG_FILE_BYTES = 100L << 20;
+    private static final Pattern SEGMENT = Pattern.compile("0[0-9]{19}");
     private static final int CONSUME_QUEUE_ENTRY_BYTES = 20;
 
     /**
@@ -130,6 +132,16 @@ public record StoreFiles(
         } catch (IOException e) {
             throw new UncheckedIOException(directory + " can't be read: " + e, e);
         }
+    }
+
+    /** Whether the file is named after an offset, as those of a commit log or a consume queue are. */
+    public static boolean isSegment(Path file) {
+        return SEGMENT.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
+    /** False for the directory that a new file system has, which only root may read. */
+    public static boolean isData(Path entry) {
+        return !entry.endsWith("lost+found");
     }
 
     private static List<Path> paths(String text) {

@@ -1,10 +1,12 @@
 package io.mqcontroller.proto.config;
 
 import io.mqcontroller.proto.files.FileSync;
+import io.mqcontroller.proto.files.Mounts;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -98,7 +100,7 @@ public record StoreSetAside(StoreFiles store) {
         for (Path log : store.commitLogs()) {
             if (Files.exists(log) && !isPlainDefault(log)) {
                 separateLogs.add(log);
-                move(log, file -> name(file).matches("[0-9]{20}"), log.resolve(name(directory)));
+                move(log, StoreFiles::isSegment, log.resolve(name(directory)));
             }
         }
         Path epochs = Objects.requireNonNull(store.epochs().toAbsolutePath().getParent());
@@ -117,9 +119,7 @@ public record StoreSetAside(StoreFiles store) {
 
     /** A commit log elsewhere must stay on its own disk. */
     private boolean isPlainDefault(Path log) throws IOException {
-        return log.equals(store.root().resolve("commitlog"))
-                && !Files.isSymbolicLink(log)
-                && Files.getFileStore(log).equals(Files.getFileStore(store.root()));
+        return log.equals(store.root().resolve("commitlog")) && !Files.isSymbolicLink(log) && !Mounts.isMountPoint(log);
     }
 
     private boolean isReplaced(Path file) {
@@ -129,16 +129,47 @@ public record StoreSetAside(StoreFiles store) {
                         .isPresent();
     }
 
-    private static void move(Path from, Predicate<Path> chosen, Path to) throws IOException {
+    private void move(Path from, Predicate<Path> chosen, Path to) throws IOException {
         List<Path> files = StoreFiles.list(from, chosen);
         if (!files.isEmpty()) {
             Files.createDirectories(to);
             for (Path file : files) {
-                Files.move(file, to.resolve(name(file)));
+                moveEntry(file, to.resolve(name(file)));
             }
             FileSync.sync(to);
             FileSync.sync(from);
         }
+    }
+
+    /** A mount point stays, and its content is copied: RocketMQ would load a directory that is set aside within it. */
+    private void moveEntry(Path from, Path to) throws IOException {
+        if (Mounts.isMountPoint(from)) {
+            evacuateContent(from, to);
+        } else if (store.config().equals(from.getParent())
+                && (Files.isSymbolicLink(store.config()) || Mounts.isMountPoint(store.config()))) {
+            evacuate(from, to);
+        } else {
+            Files.move(from, to);
+        }
+    }
+
+    /** Moves a file or a tree to another volume, over what an interrupted attempt has left there. */
+    private static void evacuate(Path from, Path to) throws IOException {
+        if (Files.isDirectory(from)) {
+            evacuateContent(from, to);
+        } else {
+            FileSync.sync(Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING));
+        }
+        Files.delete(from);
+    }
+
+    private static void evacuateContent(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        for (Path entry : StoreFiles.list(from, StoreFiles::isData)) {
+            evacuate(entry, to.resolve(name(entry)));
+        }
+        FileSync.sync(to);
+        FileSync.sync(from);
     }
 
     private static Path markerOf(Path directory) {

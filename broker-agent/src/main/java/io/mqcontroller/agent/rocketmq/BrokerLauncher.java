@@ -17,6 +17,7 @@ import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.store.Finding;
 import io.mqcontroller.agent.store.StoreCheck;
+import io.mqcontroller.agent.store.StoreParts;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.proto.config.StoreSetAside;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +33,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/** Reads the configuration, checks the store and starts the broker; or stops short of that for {@code -p} and {@code --check}. */
+/** Reads the configuration, checks the store and starts the broker, unless an option asks for less. */
 final class BrokerLauncher {
     private static final int START_CHECKS = 60;
     private static final long START_CHECK_MS = 250;
@@ -72,13 +74,16 @@ final class BrokerLauncher {
         ProbePort probes = new ProbePort(
                 new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
                 broker::get);
-        if (!arguments.check()) {
+        if (arguments.starts()) {
             // Before the store is touched, which can take longer than a liveness probe waits.
             probes.open(HandoverFile.existsIn(store.root()));
         }
+        String group = settings.broker().getBrokerClusterName() + "#"
+                + settings.broker().getBrokerName();
         Optional<Path> setAside;
         try {
             if (arguments.check()) {
+                requireAllParts(store, group);
                 repairableFaults(store).forEach(fault -> say("at the next start: " + fault.text()));
                 say("found nothing in " + arguments.file().get() + " or " + store.root() + " that prevents a start");
                 return;
@@ -88,9 +93,16 @@ final class BrokerLauncher {
             if (store.isInUse()) {
                 throw new StartFailure("another process has the store " + store.root() + " open");
             }
+            if (arguments.resetStore()) {
+                say("the rest of the store is in " + StoreParts.reset(store, group, Instant.now())
+                        + "; start the broker, which replicates its master's");
+                return;
+            }
+            requireAllParts(store, group);
             setAside = new StoreSetAside(store).complete();
             setAside.ifPresent(directory -> say("rebuilding this replica; its old store is in " + directory));
             checkAndRepair(store);
+            label(store);
         } catch (IOException | UncheckedIOException e) {
             throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
         }
@@ -137,6 +149,28 @@ final class BrokerLauncher {
 
         void close() {
             server.ifPresent(ProbeServer::close);
+        }
+    }
+
+    /** Fails with the exit code that a supervisor retries, because a volume may be mounted late. */
+    private static void requireAllParts(StoreFiles store, String group) throws IOException, StartFailure {
+        List<String> faults = StoreParts.check(store, group).stream()
+                .map(StoreParts.Fault::text)
+                .toList();
+        if (!faults.isEmpty()) {
+            throw new StartFailure(String.join("\n", faults)
+                    + "\nnothing was changed; mount this broker's own volumes or correct its configuration, and start it again."
+                    + " If a volume is permanently lost, run mqbroker -c FILE --reset-store (runbook wrong-volume)");
+        }
+    }
+
+    /** A full disk must not prevent the start. */
+    private static void label(StoreFiles store) {
+        String consequence = "; a missing or wrong volume is recognised only by its content (runbook wrong-volume)";
+        try {
+            StoreParts.label(store).forEach(path -> say(path + " accepts no extended attributes" + consequence));
+        } catch (IOException e) {
+            say("cannot label the store's directories: " + e + consequence);
         }
     }
 

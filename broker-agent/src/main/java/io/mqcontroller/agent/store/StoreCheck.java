@@ -2,7 +2,6 @@ package io.mqcontroller.agent.store;
 
 import io.mqcontroller.agent.store.Finding.Remedy;
 import io.mqcontroller.proto.config.StoreFiles;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -120,7 +119,7 @@ public final class StoreCheck {
 
     private void consumeQueues() {
         long expected = store.consumeQueueFileBytes();
-        for (Path topic : StoreFiles.list(store.consumeQueues(), Files::isDirectory)) {
+        for (Path topic : StoreFiles.list(store.consumeQueues(), StoreFiles::isData)) {
             for (Path queue : StoreFiles.list(topic, Files::isDirectory)) {
                 Optional<Path> wrong = wrongLength(queue, expected);
                 if (wrong.isPresent()) {
@@ -180,17 +179,12 @@ public final class StoreCheck {
                 && !Files.exists(SyncedCopies.copyOf(file));
     }
 
-    /** Each message begins with its length, and a file is made full of zeros. */
     private boolean hasMessages() {
-        return store.commitLogs().stream()
-                .flatMap(folder -> filesIn(folder).stream())
-                .anyMatch(file -> {
-                    try (DataInputStream log = new DataInputStream(Files.newInputStream(file))) {
-                        return length(file) > 0 && log.readInt() != 0;
-                    } catch (IOException e) {
-                        throw unreadable(file, e);
-                    }
-                });
+        try {
+            return Segments.in(store.commitLogs()).hasMessages();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the commit log cannot be read: " + e, e);
+        }
     }
 
     private void timer() {

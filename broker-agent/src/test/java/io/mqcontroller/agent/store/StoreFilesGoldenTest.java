@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.store;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mqcontroller.agent.compatibility.FormatFacts;
 import io.mqcontroller.proto.config.BrokerState;
@@ -50,6 +52,20 @@ class StoreFilesGoldenTest {
         facts.assertCompatible("deletion-files");
     }
 
+    @Test
+    void theListOfPartsKeepsItsBytes(@TempDir Path root) throws IOException {
+        assumeTrue(Files.getFileStore(root).supportsFileAttributeView("user"), "needs extended attributes");
+        StoreFiles store = StoreFiles.of(new Properties(), root.toString());
+        StoreParts.label(store);
+
+        assertArrayEquals(
+                CheckedBlocks.encode(1, out -> out.writeBytes("\0\11commitlog\0\6config")),
+                Files.readAllBytes(store.root().resolve("checkpoint-parts")));
+        assertArrayEquals(
+                (byte[]) Files.getAttribute(StoreLabels.fileOf(store), "user:mqcontroller.checkpoint-parts"),
+                (byte[]) Files.getAttribute(store.commitLogs().get(0), "user:mqcontroller.commitlog"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0.4.0", "0.5.0"})
     void releasedDeletionsAreRead(String release, @TempDir Path directory) throws IOException {
@@ -72,7 +88,7 @@ class StoreFilesGoldenTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
-    void releasedStoresNeedNoRepair(String release, @TempDir Path directory) throws IOException {
+    void releasedStoresNeedTheirLogAndNoRepair(String release, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "");
         for (String broker : List.of("b1", "b2")) {
             Properties keys = new Properties();
@@ -81,6 +97,17 @@ class StoreFilesGoldenTest {
 
             assertTrue(Files.exists(store.identity()));
             assertEquals(List.of(), StoreCheck.findings(store), broker);
+
+            String group = keys.getProperty("brokerClusterName") + "#" + keys.getProperty("brokerName");
+            assertEquals(List.of(), StoreParts.check(store, group), broker);
+            assertEquals(
+                    QueueSamples.Verdict.MATCH, new QueueSamples(store).compareWith(Segments.in(store.commitLogs())));
+            Files.move(store.commitLogs().get(0), directory.resolve(broker + "-unmounted"));
+            assertEquals(
+                    store.commitLogs(),
+                    StoreParts.check(store, group).stream()
+                            .map(StoreParts.Fault::path)
+                            .toList());
         }
     }
 }

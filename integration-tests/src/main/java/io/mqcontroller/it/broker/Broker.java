@@ -136,6 +136,21 @@ public final class Broker implements AutoCloseable {
                 kind.environment(version, home(), jvmOptions));
     }
 
+    /** Runs {@code mqbroker --reset-store} on its closed store. Returns false if the store lacks no part, and so was not changed. */
+    public boolean resetStore() {
+        List<String> command =
+                new ArrayList<>(kind.command(product, version, home(), jvmOptions, writeConfiguration()));
+        command.add("--reset-store");
+        try (ManagedProcess reset = ManagedProcess.start(
+                name + "-reset", folder, host.command(command), kind.environment(version, home(), jvmOptions))) {
+            boolean done = reset.awaitExit(60) == 0;
+            if (!done && !reset.tail(1).contains("lacks no part")) {
+                throw new AssertionError(reset.tail(20));
+            }
+            return done;
+        }
+    }
+
     public String address() {
         return host.at(port);
     }

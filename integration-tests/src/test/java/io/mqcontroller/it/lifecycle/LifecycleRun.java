@@ -3,6 +3,7 @@ package io.mqcontroller.it.lifecycle;
 import static io.mqcontroller.it.lifecycle.OperatedGroup.WITHIN_SECONDS;
 import static io.mqcontroller.it.lifecycle.OperatedGroup.filesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
@@ -14,6 +15,7 @@ import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
 import io.mqcontroller.it.process.ProcessLogs;
+import io.mqcontroller.proto.config.BrokerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +96,13 @@ final class LifecycleRun {
             for (Damage damage : damages) {
                 damage.applyTo(damaged.store(), backup.root());
             }
+            if (damaged.resetStore()) {
+                note("the store has lost a whole part, and was reset");
+                assertTrue(
+                        damages.contains(new Damage(BrokerState.COMMIT_LOG, Damage.Fault.LOST))
+                                || damages.contains(new Damage(BrokerState.RECOVERY_CHECKPOINT, Damage.Fault.LOST)),
+                        "the broker must repair this damage itself");
+            }
             group.start(damaged);
             for (Broker slave : group.slaves()) {
                 group.awaitAllInSync();
@@ -144,7 +153,10 @@ final class LifecycleRun {
                 group.snapshot(group.slave(step.choice()), backup);
             }
             case EMPTY_STORE -> filesOf(victim).emptyExceptIdentity();
-            case LOSE_COMMIT_LOG -> filesOf(victim).deleteCommitLog();
+            case LOSE_COMMIT_LOG -> {
+                filesOf(victim).deleteCommitLog();
+                victim.resetStore();
+            }
             case RESTORE -> filesOf(victim).restoreFrom(backup);
             case START_FIRST -> {
                 group.start(victim);

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param check {@code --check}: whether to run the checks of a start instead of starting
  * @param proxy {@code --enable-proxy}: whether a proxy runs in the same process
  * @param proxyFile {@code -pc}: its configuration; empty: the installation's
+ * @param resetStore {@code --reset-store}: whether to set aside a store that has lost a volume instead of starting
  * @param notices about arguments that have no effect
  */
 public record BrokerArguments(
@@ -26,11 +27,13 @@ public record BrokerArguments(
         boolean check,
         boolean proxy,
         Optional<Path> proxyFile,
+        boolean resetStore,
         List<String> notices) {
     static final String USAGE =
-            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m | --check]\n"
+            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m | --check | --reset-store]\n"
                     + "-p prints the effective value of all keys, -m of the important ones\n"
-                    + "--check checks RocketMQ, and with -c the file and the store; it starts and changes nothing";
+                    + "--check checks RocketMQ, and with -c the file and the store; it starts and changes nothing\n"
+                    + "--reset-store sets aside the rest of a store that has permanently lost a volume; it deletes nothing";
 
     public enum Print {
         ALL,
@@ -44,6 +47,7 @@ public record BrokerArguments(
         String nameServers = "";
         Print print = null;
         boolean check = false;
+        boolean resetStore = false;
         boolean proxy = false;
         Path proxyFile = null;
         List<String> notices = new ArrayList<>();
@@ -64,6 +68,8 @@ public record BrokerArguments(
                 print = Print.IMPORTANT;
             } else if (option.equals("--check")) {
                 check = true;
+            } else if (option.equals("--reset-store")) {
+                resetStore = true;
             } else if (option.equals("--enable-proxy")) {
                 proxy = true;
             } else if (option.matches("(?s)\\w[\\w.]*=.*")) {
@@ -75,7 +81,7 @@ public record BrokerArguments(
                 throw new IllegalArgumentException(option + " is not an option of mqbroker\n" + USAGE);
             }
         }
-        if (check ? print != null : file == null) {
+        if ((check ? print != null : file == null) || (resetStore && (check || print != null))) {
             throw new IllegalArgumentException(USAGE);
         }
         return new BrokerArguments(
@@ -85,11 +91,12 @@ public record BrokerArguments(
                 check,
                 proxy,
                 Optional.ofNullable(proxyFile),
+                resetStore,
                 List.copyOf(notices));
     }
 
     public boolean starts() {
-        return print.isEmpty() && !check;
+        return print.isEmpty() && !check && !resetStore;
     }
 
     private static Optional<String> value(String option, String letter, String name, Deque<String> left) {

@@ -102,11 +102,11 @@ public final class LogAlignment {
         }
         // The master's file may expire meanwhile, so its beginning is read last.
         if (last.isPresent() && !hasSameHeader(last.getAsLong()) && last.getAsLong() >= master.begin()) {
+            // The controllers recognise the words before the colon.
             throw new ImpossibleException(
                     "its commit log has another history than its master's: their epochs agree, but the"
                             + " messages at offset " + last.getAsLong()
-                            + " differ. After a foreign store, a wrong backup or an unmodified"
-                            + " master, " + REBUILD);
+                            + " differ. Either log may be the wrong one; see the runbooks wrong-volume and rebuild-replica");
         }
     }
 

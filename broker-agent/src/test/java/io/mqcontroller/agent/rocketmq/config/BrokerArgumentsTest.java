@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,7 +23,7 @@ class BrokerArgumentsTest {
                 List.of("--configFile=/etc/broker.conf"))) {
             assertEquals(
                     new BrokerArguments(
-                            Optional.of(FILE), "", Optional.empty(), false, false, Optional.empty(), List.of()),
+                            Optional.of(FILE), "", Optional.empty(), false, false, Optional.empty(), false, List.of()),
                     BrokerArguments.parse(form.toArray(String[]::new)),
                     form.toString());
         }
@@ -38,6 +39,7 @@ class BrokerArgumentsTest {
                         false,
                         false,
                         Optional.empty(),
+                        false,
                         List.of()),
                 BrokerArguments.parse("-p", "-na:9876;b:9876", "-c", "/etc/broker.conf"));
         assertEquals(
@@ -56,6 +58,7 @@ class BrokerArgumentsTest {
                             false,
                             true,
                             Optional.of(Path.of("/etc/proxy.json")),
+                            false,
                             List.of()),
                     BrokerArguments.parse("-c/etc/broker.conf", "--enable-proxy", file));
         }
@@ -64,12 +67,21 @@ class BrokerArgumentsTest {
     @Test
     void aCheckNeedsNoFileAndPrintsNoKeys() {
         assertEquals(
-                new BrokerArguments(Optional.empty(), "", Optional.empty(), true, false, Optional.empty(), List.of()),
+                new BrokerArguments(
+                        Optional.empty(), "", Optional.empty(), true, false, Optional.empty(), false, List.of()),
                 BrokerArguments.parse("--check"));
         assertEquals(
                 Optional.of(FILE),
                 BrokerArguments.parse("--check", "-c/etc/broker.conf").file());
         assertRefused("usage: mqbroker", "-c", "x", "--check", "-p");
+    }
+
+    @Test
+    void aResetNeedsAFileAndDoesNothingElse() {
+        assertFalse(BrokerArguments.parse("-cx", "--reset-store").starts());
+        assertRefused("usage: mqbroker", "--reset-store");
+        assertRefused("usage: mqbroker", "-cx", "--reset-store", "--check");
+        assertRefused("usage: mqbroker", "-cx", "--reset-store", "-p");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.mqcontroller.agent.rocketmq.log;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -64,7 +63,11 @@ public final class LogAlignment {
      *     this log has: before there is another master they must not be cut off
      */
     public Optional<Plan> plan() throws IOException, InterruptedException, ImpossibleException {
-        Optional<MasterLog.Outline> outline = master.outline();
+        // Before the request, which waits for the master's promotion anyway.
+        OptionalLong sealed = mine.lastIntactMessage(mine.end());
+        Optional<MasterLog.Outline> outline = sealed.isPresent()
+                ? master.outline(LogSeal.of(sealed.getAsLong(), mine.messageAt(sealed.getAsLong())))
+                : master.outline();
         if (outline.isEmpty()) {
             return Optional.empty();
         }
@@ -110,10 +113,8 @@ public final class LogAlignment {
         }
     }
 
-    /** The header identifies a message. A copy that is torn or corrupt after it is left to the comparison of logs. */
     private boolean hasSameHeader(long offset) throws IOException, InterruptedException {
-        byte[] message = mine.messageAt(offset);
-        return master.holds(offset, Arrays.copyOf(message, Math.min(message.length, MessageBytes.IDENTITY_BYTES)));
+        return master.holds(offset, LogSeal.headerOf(mine.messageAt(offset)));
     }
 
     private Plan planAgainstLog(MasterLog.Outline outline)
@@ -125,7 +126,7 @@ public final class LogAlignment {
         // What follows the end of this log may have expired there.
         boolean goesOn = end > 0 && (end >= theirs.end() || outline.begin() <= end);
         long sameUntil = proven ? Math.min(agreed.get().offset(), mine.surelyWholeUntil()) : NOT_PROVEN;
-        if (sameUntil > 0) {
+        if (sameUntil > 0 && !(outline.hasSeal() && sameUntil >= end)) {
             requireCommonHistory(sameUntil);
         }
         if (goesOn && sameUntil >= end) {

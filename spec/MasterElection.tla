@@ -96,12 +96,12 @@ Record(new) ==
 
 \* The first master is anybody; later ones are members of the set, and nobody before the lease is over. With AckAll the old
 \* master acknowledges nothing that the new one does not have: then there is no need to wait, and other members may stay.
-Keepable ==
+Keepable(r) ==
     IF Mutant = "KeepsOutsiders" THEN Replica
-    ELSE IF AckAll THEN record.set \ {record.master}
+    ELSE IF AckAll /\ r # record.master THEN record.set \ {record.master}
     ELSE {}
 
-Elect(r) == \E kept \in SUBSET (Keepable \ {r}) :
+Elect(r) == \E kept \in SUBSET (Keepable(r) \ {r}) :
     /\ record.epoch > 0 => r \in record.set \/ Mutant = "ElectOutsideTheSet"
     /\ AckAll \/ record.master \notin out \/ record.master = r \/ Mutant = "LeaseNotWaitedFor"
     /\ Record([master |-> r, epoch |-> record.epoch + 1, set |-> {r} \cup kept, setEpoch |-> record.setEpoch + 1])
@@ -190,9 +190,10 @@ Acknowledge(r) == \E n \in 1..Len(log[r]) :
     /\ broken' = (broken \/ (~AckAll /\ \E ack \in acks : ack[1] > known[r].epoch))
     /\ UNCHANGED <<record, history, requests, out, lease, known, asked, promised, confirmed, log, has>>
 
-\* One change at a time: a member leaves, or a slave joins and may replace members. A joining slave has all that was acknowledged
+\* One change at a time: a member leaves, or a slave joins and may replace kept members. A joining slave has all that was acknowledged
 \* and all that may be: from now on it counts.
 AskForSet(r) == \E s \in Replica \ {r}, replaced \in SUBSET (known[r].set \ {r}) :
+    /\ replaced # {} => s \notin known[r].set /\ known[r].epoch > 1
     /\ IsMaster(r)
     /\ asked[r] = {}
     /\ \/ s \in known[r].set

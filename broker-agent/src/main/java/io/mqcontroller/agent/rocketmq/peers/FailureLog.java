@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Logs the failures of a repeated activity. Only those that last are warnings, because each role change causes some. For one thread. */
 @NullMarked
-final class FailureLog {
+public final class FailureLog {
     private static final long FIRST_WARNING_MS = 5_000;
     private static final long WARNING_INTERVAL_MS = 60_000;
 
@@ -18,13 +18,13 @@ final class FailureLog {
     private boolean failing;
     private long nextWarningMs;
 
-    FailureLog(String activity, Consumer<String> info, Consumer<String> warning) {
+    public FailureLog(String activity, Consumer<String> info, Consumer<String> warning) {
         this.activity = activity;
         this.info = info;
         this.warning = warning;
     }
 
-    void onFailure(Throwable thrown, long nowMs) {
+    public void onFailure(Throwable thrown, long nowMs) {
         Throwable failure =
                 thrown instanceof ExecutionException ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown;
         // Any other type is unexpected, so its name helps.
@@ -41,7 +41,7 @@ final class FailureLog {
         }
     }
 
-    void onSuccess() {
+    public void onSuccess() {
         if (failing) {
             failing = false;
             info.accept(activity + " works again");

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
+import io.mqcontroller.agent.rocketmq.peers.FailureLog;
 import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
 import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.runtime.Clock;
@@ -59,6 +60,7 @@ public final class SlaveLogPreparation {
     private volatile String alignedWith = "";
 
     private String complaint = "";
+    private FailureLog outages = newOutageLog();
     /** The last question got no answer at all. */
     private boolean unanswered;
     /** Since when the master replicates without answering. */
@@ -131,6 +133,7 @@ public final class SlaveLogPreparation {
         try {
             Optional<Plan> plan = planning.get();
             planning = null;
+            outages.onSuccess();
             silentSinceMs = Optional.empty();
             if (plan.isEmpty() || plan.get().logEnd() != log.end()) {
                 return false;
@@ -201,6 +204,7 @@ public final class SlaveLogPreparation {
 
     private void plan(String masterAddress) {
         if (!masterAddress.equals(master)) {
+            outages = newOutageLog();
             silentSinceMs = Optional.empty();
         }
         if (planning != null) {
@@ -277,6 +281,10 @@ public final class SlaveLogPreparation {
                 .orElse(0);
     }
 
+    private static FailureLog newOutageLog() {
+        return new FailureLog("agent: the alignment of the commit log", LOG::info, LOG::warn);
+    }
+
     private void complain(Throwable cause) {
         String why = cause instanceof ImpossibleException
                         || cause instanceof IOException
@@ -289,7 +297,9 @@ public final class SlaveLogPreparation {
         // While no master answers there is no log to agree with, and this replica may be elected.
         unanswered = cause instanceof IOException && !(cause instanceof RefusedException);
         problem = unanswered ? "" : why;
-        if (!why.equals(complaint)) {
+        if (unanswered) {
+            outages.onFailure(cause, Clock.monotonicMs());
+        } else if (!why.equals(complaint)) {
             complaint = why;
             LOG.warn(
                     "agent: the commit log can't be made to agree with that of the master " + master + ": " + why,

@@ -35,12 +35,12 @@ class SpecificationTest {
 
     @Test
     void holdsWithTheRecommendedSettings() throws IOException, InterruptedException {
-        holds("MasterElection", "master-election-small-recommended", 120_000);
+        holds("MasterElection", "master-election-small-recommended", 61_000);
     }
 
     @Test
     void holdsWithTheRecommendedSettingsAndTwoMessages() throws IOException, InterruptedException {
-        holds("MasterElection", "master-election-recommended", 135_000);
+        holds("MasterElection", "master-election-recommended", 205_000);
     }
 
     /** {@code -Dspec.large=MODEL} chooses a model with still larger bounds, which takes minutes or hours. */

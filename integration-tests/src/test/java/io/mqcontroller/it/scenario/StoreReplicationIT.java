@@ -26,7 +26,8 @@ class StoreReplicationIT {
     private static final int UPGRADES = Integer.getInteger("it.upgrades", 5);
     private static final int FAILOVERS = Integer.getInteger("it.failovers", 2);
     private static final int LIFECYCLES = Integer.getInteger("it.lifecycles", 4);
-    private static final int WITHIN_S = 300 + 15 * (UPGRADES + FAILOVERS + LIFECYCLES);
+    private static final int POWER_CUTS = Integer.getInteger("it.powerCuts", 2);
+    private static final int WITHIN_S = 300 + 15 * (UPGRADES + FAILOVERS + LIFECYCLES + POWER_CUTS);
 
     /** A store takes seconds to close, and does nothing meanwhile. */
     private static final List<String> SIDE_BY_SIDE = List.of(
@@ -67,6 +68,7 @@ class StoreReplicationIT {
                 "-Dupgrades=" + UPGRADES,
                 "-Dfailovers=" + FAILOVERS,
                 "-Dlifecycles=" + LIFECYCLES,
+                "-DpowerCuts=" + POWER_CUTS,
                 "-Dseed=" + System.getProperty("seed", ""),
                 "-cp",
                 classPath(version),

@@ -22,8 +22,12 @@ record LogMessages(DefaultMessageStore store) {
 
     /** Visits the unexpired messages from a position up to the dispatcher's. */
     void forEachDispatched(long from, Visitor visitor) throws IOException {
+        forEach(from, store.getReputFromOffset(), visitor);
+    }
+
+    /** Visits the unexpired messages that begin in this range, and returns the position after them. */
+    long forEach(long from, long end, Visitor visitor) throws IOException {
         LogRanges log = new LogRanges(store);
-        long end = store.getReputFromOffset();
         long at = Math.max(from, log.begin());
         if (at < end && log.sizeAt(at) < 0) {
             at -= at % log.fileSize();
@@ -36,6 +40,7 @@ record LogMessages(DefaultMessageStore store) {
             }
             at += size > 0 ? size : log.fileSize() - at % log.fileSize();
         }
+        return at;
     }
 
     private Optional<DispatchRequest> read(long position, long size) {

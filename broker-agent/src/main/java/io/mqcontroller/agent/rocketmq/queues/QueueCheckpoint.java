@@ -2,12 +2,14 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.store.CheckedBlocks;
 import io.mqcontroller.proto.files.FileSync;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,9 +18,12 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param asOf the states cover all messages before this position
  * @param closedAt the end of the commit log when the store was closed, or {@link #OPEN}
+ * @param syncedUntil the entries of all messages before this position were on the disk; empty up to release 0.5.0, which reads only the
+ *     file's first block
  */
 @NullMarked
-record QueueCheckpoint(long asOf, long writtenAtWallMs, long closedAt, Map<QueueId, QueueState> states) {
+record QueueCheckpoint(
+        long asOf, long writtenAtWallMs, long closedAt, Map<QueueId, QueueState> states, OptionalLong syncedUntil) {
     static final long OPEN = Long.MAX_VALUE;
     /** A running store never has an older checkpoint. */
     static final long MAX_AGE_MS = TimeUnit.MINUTES.toMillis(10);
@@ -32,17 +37,26 @@ record QueueCheckpoint(long asOf, long writtenAtWallMs, long closedAt, Map<Queue
             return Optional.empty();
         }
         DataInput in = blocks.get(0);
-        return Optional.of(
-                new QueueCheckpoint(in.readLong(), in.readLong(), in.readLong(), QueueProtocol.readStates(in)));
+        return Optional.of(new QueueCheckpoint(
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                QueueProtocol.readStates(in),
+                blocks.size() > 1 ? OptionalLong.of(blocks.get(1).readLong()) : OptionalLong.empty()));
     }
 
     void write(Path file) throws IOException {
-        FileSync.replace(file, CheckedBlocks.encode(FORMAT, out -> {
+        ByteArrayOutputStream blocks = new ByteArrayOutputStream();
+        blocks.write(CheckedBlocks.encode(FORMAT, out -> {
             out.writeLong(asOf);
             out.writeLong(writtenAtWallMs);
             out.writeLong(closedAt);
             QueueProtocol.writeStates(out, states);
         }));
+        if (syncedUntil.isPresent()) {
+            blocks.write(CheckedBlocks.encode(FORMAT, out -> out.writeLong(syncedUntil.getAsLong())));
+        }
+        FileSync.replace(file, blocks.toByteArray());
     }
 
     /** Whether the store was used since by a broker that keeps no checkpoint. That broker recorded no deletions either. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -31,6 +32,9 @@ final class QueueCheckpointWriter {
             new FollowerLoop("mqagent-queue-checkpoint", "the checkpoint of queues", PERIOD_MS);
     private long writtenAtWallMs;
     private boolean running;
+    private long syncedUntil;
+    /** RocketMQ takes all that it has loaded for synced, although a killed process leaves it in the page cache. */
+    private volatile boolean loadedAreSynced;
     /** The highest position of a message in {@link #states}. A recovery leaves entries that are ahead of the dispatcher. */
     private volatile long lastPosition = QueueState.NO_POSITION;
 
@@ -47,15 +51,30 @@ final class QueueCheckpointWriter {
     }
 
     /** To be called when the queues have been checked against the previous checkpoint. */
-    synchronized void start() {
+    synchronized void start(long syncedAtStart) {
         running = true;
+        syncedUntil = syncedAtStart;
+        loadedAreSynced = syncedAtStart >= store.getMaxPhyOffset();
         update();
-        loop.start(
+        loop.startAfter(
+                PERIOD_MS,
                 () -> {
                     update();
+                    syncLoaded(syncedAtStart);
                     return PERIOD_MS;
                 },
                 failure -> {});
+    }
+
+    private void syncLoaded(long from) throws IOException {
+        if (!loadedAreSynced) {
+            for (QueueFiles files : QueueFiles.allOf(store)) {
+                if (files.queue().getMaxPhysicOffset() >= from) {
+                    files.syncFrom(from);
+                }
+            }
+            loadedAreSynced = true;
+        }
     }
 
     synchronized void update() {
@@ -104,11 +123,24 @@ final class QueueCheckpointWriter {
         long asOf = store.getReputFromOffset();
         queues.awaitReadable(dispatcher.dispatchedEnd());
         long nowWallMs = System.currentTimeMillis();
-        if (readChanges() || Math.abs(nowWallMs - writtenAtWallMs) > QueueCheckpoint.MAX_AGE_MS / 2) {
+        long syncedBefore = syncedUntil;
+        // A rebuild writes older entries, but syncs them itself.
+        syncedUntil = Math.min(asOf, loadedAreSynced ? Math.max(syncedUntil, firstUnsynced()) : syncedUntil);
+        if (readChanges()
+                || syncedUntil != syncedBefore
+                || Math.abs(nowWallMs - writtenAtWallMs) > QueueCheckpoint.MAX_AGE_MS / 2) {
             secureLog();
-            new QueueCheckpoint(asOf, nowWallMs, closedAt, states).write(file);
+            new QueueCheckpoint(asOf, nowWallMs, closedAt, states, OptionalLong.of(syncedUntil)).write(file);
             writtenAtWallMs = nowWallMs;
         }
+    }
+
+    private long firstUnsynced() {
+        return QueueFiles.allOf(store).stream()
+                .flatMap(files -> files.firstUnsynced().stream())
+                .mapToLong(QueueFiles.Slot::position)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Returns whether there were any. */

@@ -54,6 +54,7 @@ final class QueueFollower {
     private boolean tookOverEnds;
     private long repairRetryMs = RETRY_MS;
     private volatile long completed;
+    private volatile boolean served;
     private volatile String problem = NOT_COMPARED;
 
     /** @param request the last call of {@link #compareNow} before the states were requested */
@@ -84,6 +85,11 @@ final class QueueFollower {
         return () -> completed >= request;
     }
 
+    /** Whether the master serves its queues, and their states equal this slave's. */
+    boolean hasEqualStates() {
+        return served && problem.isEmpty();
+    }
+
     MasterQueues master() {
         return master;
     }
@@ -111,6 +117,7 @@ final class QueueFollower {
         maintenance.openAll();
         // Also while states are pending: the request tells the master that this slave still compares.
         Optional<QueueProtocol.States> response = requestStates(pending == null && request > completed);
+        served = response.isPresent();
         if (response.isEmpty()) {
             return roundWithAdminRequests(request);
         }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -28,6 +29,10 @@ final class QueueMaintenance {
     private final QueueStartDispatcher dispatcher;
     private final QueueRebuild rebuild;
     private final QueueCheckpointWriter checkpoints;
+    private final EntryRepair entries;
+    private final UnsyncedEntries unsynced;
+    private long syncedAtStart;
+    private volatile boolean postponed;
     private boolean recovered;
     private boolean opened;
     private boolean closed;
@@ -40,8 +45,14 @@ final class QueueMaintenance {
         this.store = store;
         this.queues = queues;
         this.dispatcher = dispatcher;
+        entries = new EntryRepair(store, queues);
         rebuild = new QueueRebuild(store, queues, dispatcher);
         checkpoints = new QueueCheckpointWriter(store, queues, dispatcher);
+        unsynced = new UnsyncedEntries(store, queues, entries, checkpoints.file());
+    }
+
+    UnsyncedEntries unsynced() {
+        return unsynced;
     }
 
     long rebuildSteps() {
@@ -56,7 +67,21 @@ final class QueueMaintenance {
     synchronized void start() {
         queues.onLoaded();
         dispatcher.onTruncation(store.getMaxPhyOffset());
-        queues.deletions().limitTo(store.getMaxPhyOffset());
+        // The log's volume may be missing. The next start then needs the checkpoint and the deletions as they are.
+        postponed = store.getMaxPhyOffset() <= 0 && Files.exists(checkpoints.file());
+        if (!postponed) {
+            check();
+        }
+    }
+
+    /** With a role, an empty commit log becomes this store's log. */
+    void beforeFollow() {
+        if (postponed) {
+            check();
+        }
+    }
+
+    private void check() {
         try {
             finishRebuild(() -> false);
         } catch (IOException e) {
@@ -67,9 +92,13 @@ final class QueueMaintenance {
     private void recover() throws IOException {
         openAll();
         Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
-        dispatcher.whilePaused(() -> damaged.putAll(new QueueRecovery(store, queues).findDamaged(checkpoints.file())));
+        dispatcher.whilePaused(() -> {
+            QueueRecovery recovery = new QueueRecovery(store, queues);
+            Optional<QueueCheckpoint> checkpoint = recovery.readCheckpoint(checkpoints.file());
+            syncedAtStart = unsynced.finish(checkpoint);
+            damaged.putAll(recovery.repairTails(checkpoint));
+        });
         if (!damaged.isEmpty()) {
-
             try {
                 rebuild(draft -> RebuildPlan.writeFromLog(store, draft, damaged), List.of(), () -> false);
             } catch (Exception e) {
@@ -77,7 +106,24 @@ final class QueueMaintenance {
             }
         }
         recovered = true;
-        checkpoints.start();
+        checkpoints.start(syncedAtStart);
+    }
+
+    /** Corrects an entry of a master from its commit log. */
+    synchronized void correct(QueueId id, long offset) throws IOException {
+        long position =
+                closed ? QueueState.NO_POSITION : queues.view(id).positionAt().applyAsLong(offset);
+        if (position != QueueState.NO_POSITION) {
+            entries.correct(id, offset, position);
+        }
+    }
+
+    /** Corrects an entry of a slave from its commit log, if it differs from the master's. Returns whether the master's is suspect. */
+    synchronized boolean differsAfterCorrection(QueueId id, QueueEntry master) throws IOException {
+        return !closed
+                && queues.differs(id, master)
+                && !entries.correct(id, master.offset(), master.position())
+                && !EntryRepair.holdsDueTimes(id);
     }
 
     /** Stores a master's records, unless a truncation or a promotion has come first. */
@@ -142,6 +188,10 @@ final class QueueMaintenance {
     /** Completes a rebuild that was interrupted. */
     synchronized void finishRebuild(BooleanSupplier cancelled) throws IOException {
         if (!closed && !cancelled.getAsBoolean()) {
+            if (!recovered) {
+                postponed = false;
+                queues.deletions().limitTo(store.getMaxPhyOffset());
+            }
             rebuild.finish();
             if (!recovered && new QueueStorage(store).isSupported()) {
                 recover();

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.queues;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -20,20 +21,35 @@ import org.jspecify.annotations.NullMarked;
 record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
-    /** Returns the queues that need a rebuild, after it has repaired those that lack only their end. */
-    Map<QueueId, RebuildPlan.Replay> findDamaged(Path checkpointFile) throws IOException {
-        Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(checkpointFile);
+    /** Returns the checkpoint if it describes this store. */
+    Optional<QueueCheckpoint> readCheckpoint(Path file) throws IOException {
         long logEnd = store.getMaxPhyOffset();
-        if (checkpoint.isPresent() && logEnd > 0) {
-            if (!checkpoint.get().isOutdated(logEnd, store.getStoreCheckpoint().getPhysicMsgTimestamp())) {
-                return findDamagedAfterTailRepair(checkpoint.get());
-            }
+        Optional<QueueCheckpoint> checkpoint = QueueCheckpoint.read(file).filter(any -> logEnd > 0);
+        if (checkpoint.isPresent()
+                && checkpoint
+                        .get()
+                        .isOutdated(logEnd, store.getStoreCheckpoint().getPhysicMsgTimestamp())) {
             queues.deletions().setCompleteFrom(logEnd);
+            return Optional.empty();
         }
-        // A failover under an older release may have undone a deletion.
-        queues.all().stream().filter(this::hasDeletedMessages).forEach(id -> queues.deletions()
-                .revoke(id.subject()));
-        return Map.of();
+        return checkpoint;
+    }
+
+    /** Returns the queues that need a rebuild, after it has repaired those that lack only their end. */
+    Map<QueueId, RebuildPlan.Replay> repairTails(Optional<QueueCheckpoint> checkpoint) throws IOException {
+        Map<QueueId, RebuildPlan.Replay> damaged = new HashMap<>();
+        if (checkpoint.isPresent()) {
+            damaged.putAll(findDamagedAfterTailRepair(checkpoint.get()));
+        } else {
+            // A failover under an older release may have undone a deletion.
+            queues.all().stream().filter(this::hasDeletedMessages).forEach(id -> queues.deletions()
+                    .revoke(id.subject()));
+        }
+        // Older releases wrote checkpoints of queues that they had not checked.
+        if (checkpoint.filter(found -> found.syncedUntil().isPresent()).isEmpty()) {
+            damaged.putAll(new HiddenBacklog(store, queues).find());
+        }
+        return damaged;
     }
 
     private Map<QueueId, RebuildPlan.Replay> findDamagedAfterTailRepair(QueueCheckpoint checkpoint) throws IOException {
@@ -80,6 +96,9 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
                 && asOf >= store.getMinPhyOffset()) {
             return false;
         }
+        if (own.end() > expected.end() && endsInResidue(id, own)) {
+            return false;
+        }
         if (expected.end() == 0) {
             return true;
         }
@@ -87,6 +106,15 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         return (endWasLost || own.end() >= expected.end())
                 && has(id, expected.first(), expected.firstPosition())
                 && has(id, expected.end() - 1, expected.lastPosition());
+    }
+
+    /** Entries of lost messages can survive behind a lost page. RocketMQ finds them again when the queue has grown up to them. */
+    private boolean endsInResidue(QueueId id, QueueState own) {
+        return own.lastPosition() != QueueState.NO_POSITION
+                && own.lastPosition() < store.getMaxPhyOffset()
+                && queues.derivedAt(id, own.lastPosition())
+                        .filter(entry -> (own.batch() ? entry.nextOffset() : entry.offset() + 1) == own.end())
+                        .isEmpty();
     }
 
     private boolean hasDeletedMessages(QueueId id) {

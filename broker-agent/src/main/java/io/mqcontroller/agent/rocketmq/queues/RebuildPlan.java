@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
 
 /**
  * Writes the file from which {@link QueueRebuild} replaces queues. The entries come from the master and not from a scan of the commit
@@ -97,7 +98,12 @@ record RebuildPlan(DefaultMessageStore store, Source master) {
                     "this commit log lacks the message at " + entry.position() + " that the master has in " + id);
         }
         out.writeBoolean(true);
-        entry.write(out);
+        // The master's entry may be torn.
+        long tagsCode = new LogMessages(store)
+                .at(entry.position())
+                .map(DispatchRequest::getTagsCode)
+                .orElse(entry.tagsCode());
+        new QueueEntry(entry.offset(), entry.count(), entry.position(), entry.size(), tagsCode).write(out);
         out.writeLong(store.getCommitLog().pickupStoreTimestamp(entry.position(), entry.size()));
     }
 

@@ -90,10 +90,7 @@ final class RemovalGuard {
 
     /** False for a corrupt entry. */
     private boolean belongsTo(QueueId id, long position) {
-        return new LogMessages(store)
-                .at(position)
-                .filter(message -> queues.originalEntriesOf(message).containsKey(id))
-                .isPresent();
+        return queues.derivedAt(id, position).isPresent();
     }
 
     private boolean wasDeleted(QueueId id, long position, QueueComparison comparison) {

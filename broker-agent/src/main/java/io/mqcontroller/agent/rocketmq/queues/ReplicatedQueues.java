@@ -46,6 +46,8 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     private final QueueStartDispatcher dispatcher;
     private final QueueMaintenance maintenance;
     private final LackingQueues lacking;
+    private final EntryComparison entries;
+    private final KeyIndexCatchUp keyIndex;
     private final boolean supported;
     private final SlaveComparisons slaves =
             new SlaveComparisons(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2), System::nanoTime);
@@ -68,6 +70,10 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         lacking = new LackingQueues(queues::deletedBefore, store::getMinPhyOffset, System::nanoTime);
         dispatcher = new QueueStartDispatcher(store, queues, host);
         maintenance = new QueueMaintenance(store, queues, dispatcher);
+        entries = new EntryComparison(queues, maintenance, () -> Optional.ofNullable(follower)
+                .filter(QueueFollower::hasEqualStates)
+                .map(QueueFollower::master));
+        keyIndex = new KeyIndexCatchUp(store, queues);
         supported = new QueueStorage(store).isSupported();
     }
 
@@ -79,6 +85,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         } catch (Exception e) {
             throw new IllegalStateException("queues of the wrong type could not be set aside: " + e, e);
         }
+        added.keyIndex.install();
         if (added.supported) {
             DeletedMessageFilter.addTo(store, added.queues);
             QueueRemovals.addTo(store, (topic, number) -> added.deletions.record(new QueueId(topic, number).subject()));
@@ -98,6 +105,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     @Override
     public void dispatch(DispatchRequest message) throws RocksDBException {
         if (supported) {
+            maintenance.unsynced().beforeDispatch(message);
             dispatcher.dispatch(message);
         }
     }
@@ -107,6 +115,19 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         // After RocketMQ's hooks, which give a delayed message another queue.
         store.getPutMessageHookList().add(lacking);
         maintenance.start();
+        entries.start();
+        keyIndex.start();
+    }
+
+    /** Whether the index by key still lacks messages, as it does for a while after a crash. */
+    public static boolean isIndexingKeys(DefaultMessageStore store) {
+        return store.getDispatcherList().stream()
+                .anyMatch(any -> any instanceof ReplicatedQueues queues && queues.keyIndex.isBehind());
+    }
+
+    /** Continues the comparison of all entries now, which otherwise rests most of the time. */
+    public void compareEntries() {
+        entries.wake();
     }
 
     /** Writes the checkpoint of the queues now, which otherwise happens periodically. */
@@ -154,6 +175,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
 
     @Override
     public void follow(SlaveRole role) {
+        maintenance.beforeFollow();
         if (supported) {
             GroupIdentity group = GroupIdentity.of(store.getBrokerConfig());
             follow(new MasterQueues(host, role.masterAddress(), group, role.brokerId()));
@@ -250,6 +272,8 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     /** No queue is rebuilt after the return. */
     public void close() {
         leaveRole();
+        entries.close();
+        keyIndex.close();
         maintenance.close();
     }
 
@@ -280,7 +304,11 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         QueueServer serving = server;
         QueueProtocol.Part response;
         if (code == AgentRequest.QUEUE_ENTRIES.code()) {
-            response = requireMaster(serving).entries(QueueProtocol.EntriesRequest.read(body))::write;
+            requireMaster(serving);
+            QueueProtocol.EntriesRequest request = QueueProtocol.EntriesRequest.read(body);
+            // A slave that finds a difference requests the entries from there on.
+            maintenance.correct(request.queue(), request.from());
+            response = serving.entries(request)::write;
         } else {
             QueueProtocol.StatesRequest request = QueueProtocol.StatesRequest.read(body);
             // First, and also before the promotion has finished: the slave's log may catch up sooner than it gets a

@@ -66,7 +66,7 @@ final class StoreQueues {
     }
 
     /** Null: the store's table lacks the queue. */
-    private ConsumeQueueInterface listed(QueueId id) {
+    ConsumeQueueInterface listed(QueueId id) {
         Map<Integer, ConsumeQueueInterface> topic = store.getConsumeQueueTable().get(id.topic());
         return topic == null ? null : topic.get(id.number());
     }
@@ -219,6 +219,22 @@ final class StoreQueues {
         return entries;
     }
 
+    /** The entry that the message at this position gets in this queue. */
+    Optional<QueueEntry> derivedAt(QueueId id, long position) {
+        return position < Math.max(0, store.getMinPhyOffset())
+                ? Optional.empty()
+                : new LogMessages(store).at(position).map(message -> originalEntriesOf(message)
+                        .get(id));
+    }
+
+    /** Whether this replica should have the master's entry, and has another. */
+    boolean differs(QueueId id, QueueEntry master) {
+        ConsumeQueueInterface queue = listed(id);
+        return master.position() >= store.getMinPhyOffset()
+                && master.offset() < end(queue)
+                && !read(queue, master.offset()).equals(Optional.of(master));
+    }
+
     /** One entry in the message's own queue, and one in each light message queue that it names. */
     Map<QueueId, QueueEntry> originalEntriesOf(DispatchRequest message) {
         int transaction = MessageSysFlag.getTransactionValue(message.getSysFlag());
@@ -276,6 +292,10 @@ final class StoreQueues {
     /** To be called when the commit log is truncated at this position, and before it grows again. */
     void onTruncation(long position) {
         ends.onTruncation(position);
+    }
+
+    void onOverwritten(ConsumeQueueInterface queue) {
+        ends.forget(queue);
     }
 
     /** Whether {@link #keep} can shorten the queue. */

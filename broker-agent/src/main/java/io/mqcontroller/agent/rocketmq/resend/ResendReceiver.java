@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.resend;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.truncation.LogRecord;
 import io.mqcontroller.agent.truncation.MessageKind;
 import io.mqcontroller.agent.truncation.ResendTarget;
@@ -48,6 +49,9 @@ public final class ResendReceiver implements ResendTarget {
 
     @Override
     public Receipt check(long masterOffset, List<LogRecord> batch) throws IOException {
+        if (ReplicatedQueues.isIndexingKeys(store)) {
+            throw new IOException("it is still restoring the message index, by which it finds duplicates");
+        }
         long logEnd = store.getMaxPhyOffset();
         Map<LogRecord, Long> present = duplicates.find(masterOffset, batch);
         // With all-ack a failover would truncate an unconfirmed copy as harmless.

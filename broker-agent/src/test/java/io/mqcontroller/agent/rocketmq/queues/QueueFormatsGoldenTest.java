@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,7 @@ class QueueFormatsGoldenTest {
 
     @Test
     void theCheckpointKeepsItsBytes(@TempDir Path store) throws IOException {
-        QueueCheckpoint checkpoint = new QueueCheckpoint(1, 2, 3, STATES);
+        QueueCheckpoint checkpoint = new QueueCheckpoint(1, 2, 3, STATES, OptionalLong.empty());
         checkpoint.write(store.resolve("queueCheckpoint"));
 
         assertEquals(Optional.of(checkpoint), QueueCheckpoint.read(store.resolve("queueCheckpoint")));

@@ -1,0 +1,106 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.queue.CqUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares existing queue entries with their messages in every field, and corrects them in place. A corrected entry has no filter
+ * bitmap, so that a filter is evaluated on its message. Queues in RocksDB have checksums, and are left alone.
+ */
+@NullMarked
+final class EntryRepair {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
+    private static final int MAX_LOGGED = 100;
+
+    private final DefaultMessageStore store;
+    private final StoreQueues queues;
+    private final AtomicLong corrected = new AtomicLong();
+
+    EntryRepair(DefaultMessageStore store, StoreQueues queues) {
+        this.store = store;
+        this.queues = queues;
+    }
+
+    /** Each replica computes the due time of a delayed message from its own delay levels, and stores it in place of the tag hash. */
+    static boolean holdsDueTimes(QueueId id) {
+        return id.topic().equals(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC);
+    }
+
+    /** Corrects the entries of this message of which a part was lost. */
+    void correctTorn(DispatchRequest message) throws IOException {
+        for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
+            correct(entry.getKey(), entry.getValue(), message.getStoreTimestamp(), true);
+        }
+    }
+
+    /** Corrects the entry at this offset, if the message at this position belongs there. Returns whether it has changed. */
+    boolean correct(QueueId id, long offset, long position) throws IOException {
+        Optional<DispatchRequest> message = new LogMessages(store).at(position);
+        QueueEntry derived =
+                message.map(found -> queues.entriesOf(found).get(id)).orElse(null);
+        return derived != null
+                && derived.offset() == offset
+                && correct(id, derived, message.orElseThrow().getStoreTimestamp(), false);
+    }
+
+    private boolean correct(QueueId id, QueueEntry derived, long storedAtWallMs, boolean onlyTorn) throws IOException {
+        ConsumeQueueInterface queue = queues.listed(id);
+        if (derived.offset() >= StoreQueues.end(queue)
+                || matches(id, queue.get(derived.offset()), derived, storedAtWallMs)) {
+            return false;
+        }
+        Optional<QueueFiles.Slot> slot = QueueFiles.of(queue)
+                .flatMap(files -> files.slotOf(derived.offset()))
+                .filter(found -> isPlaceOf(id, derived, found, onlyTorn));
+        if (slot.isPresent()) {
+            slot.get().overwrite(derived.position(), derived.size(), derived.tagsCode());
+            queues.onOverwritten(queue);
+            if (corrected.incrementAndGet() <= MAX_LOGGED) {
+                LOG.warn(
+                        "agent: the entry at offset {} of {} was corrupt, and is restored from the commit log",
+                        derived.offset(),
+                        id);
+            }
+        }
+        return slot.isPresent();
+    }
+
+    private static boolean matches(QueueId id, @Nullable CqUnit unit, QueueEntry derived, long storedAtWallMs) {
+        if (unit == null
+                || unit.getPos() != derived.position()
+                || unit.getSize() != derived.size()
+                || (unit.getCqExtUnit() != null && unit.getCqExtUnit().getMsgStoreTime() != storedAtWallMs)) {
+            return false;
+        }
+        // No checksum covers a message's properties, so a message without its tag is no evidence against the entry.
+        return unit.getTagsCode() == derived.tagsCode()
+                || (derived.tagsCode() == 0 && unit.isTagsCodeValid())
+                || (holdsDueTimes(id) && unit.getTagsCode() >= storedAtWallMs);
+    }
+
+    /** False for padding, and for the entry of another message: the queue may have been deleted and created again. */
+    private boolean isPlaceOf(QueueId id, QueueEntry derived, QueueFiles.Slot slot, boolean onlyTorn) {
+        if (slot.size() > 0 && !queues.isMessageSize(slot.size())) {
+            return false;
+        }
+        boolean onlyLostBits = (slot.position() & ~derived.position()) == 0;
+        // RocketMQ keeps the position of the last entry in memory too, so that entry has to be appended again.
+        return slot.position() == derived.position()
+                || ((onlyLostBits || !onlyTorn)
+                        && derived.nextOffset() < StoreQueues.end(queues.listed(id))
+                        && queues.derivedAt(id, slot.position())
+                                .filter(other -> other.offset() == derived.offset())
+                                .isEmpty());
+    }
+}

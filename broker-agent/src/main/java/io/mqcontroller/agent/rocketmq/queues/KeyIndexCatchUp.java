@@ -1,0 +1,158 @@
+package io.mqcontroller.agent.rocketmq.queues;
+
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.store.CommitLogDispatcher;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.config.StorePathConfigHelper;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps the index of messages by key without a gap. After a crash RocketMQ deletes the index's unsynced file, which may cover days, and
+ * indexes only the end of the commit log again. The index accepts messages only in order, so a background thread continues from its
+ * end, and hands over to the dispatcher when it has caught up.
+ */
+@NullMarked
+final class KeyIndexCatchUp implements CommitLogDispatcher {
+    /** Where the header of an index file has the position of its last message. */
+    private static final int LAST_POSITION_IN_HEADER = 24;
+
+    private static final long STEP_BYTES = 4 << 20;
+    private static final long RETRY_MS = 1_000;
+
+    private final DefaultMessageStore store;
+    private final StoreQueues queues;
+    private final FollowerLoop loop = new FollowerLoop("mqagent-key-index", "the indexing of keys", RETRY_MS);
+    /** Keeps the store open during a step. The dispatcher never waits for it. */
+    private final Object stepping = new Object();
+
+    private volatile boolean behind;
+    private boolean started;
+    private long skippedUntil;
+    private long next;
+
+    KeyIndexCatchUp(DefaultMessageStore store, StoreQueues queues) {
+        this.store = store;
+        this.queues = queues;
+    }
+
+    /** Takes the place of RocketMQ's dispatcher for the index, unless the index is off or in RocksDB. Before the store is loaded. */
+    void install() {
+        Properties keys = MixAll.object2Properties(store.getMessageStoreConfig());
+        if (store.getMessageStoreConfig().isMessageIndexEnable()
+                && !"true".equals(keys.getProperty("indexRocksDBEnable"))
+                && !"false".equals(keys.getProperty("indexFileWriteEnable"))) {
+            store.getDispatcherList()
+                    .replaceAll(
+                            own -> own.getClass().getName().endsWith("$CommitLogDispatcherBuildIndex") ? this : own);
+            behind = store.getDispatcherList().contains(this);
+        }
+    }
+
+    boolean isBehind() {
+        return behind;
+    }
+
+    @Override
+    public void dispatch(DispatchRequest message) {
+        if (!behind || !skip(message)) {
+            index(message);
+        }
+    }
+
+    private synchronized boolean skip(DispatchRequest message) {
+        skippedUntil = message.getCommitLogOffset() + message.getMsgSize();
+        return behind;
+    }
+
+    private void index(DispatchRequest message) {
+        if (store.getMessageStoreConfig().isMessageIndexEnable()) {
+            StoreInternals.index(store).buildIndex(message);
+        }
+    }
+
+    void start() {
+        if (behind) {
+            loop.start(this::step, failure -> {});
+        }
+    }
+
+    /** The next start continues. */
+    void close() {
+        loop.end();
+        synchronized (stepping) {
+            started = false;
+        }
+    }
+
+    private long step() throws IOException {
+        long beganNanos = System.nanoTime();
+        synchronized (stepping) {
+            if (loop.isEnded()) {
+                return 0;
+            }
+            next = Math.max(started ? next : firstUnindexed(), store.getMinPhyOffset());
+            started = true;
+            long limit = next + STEP_BYTES;
+            while (next < limit && behind) {
+                next = new LogMessages(store).forEach(next, Math.min(limit, targetOrHandOver()), message -> {
+                    if (message.getCommitLogOffset()
+                            >= queues.deletedBefore(new QueueId(message.getTopic(), message.getQueueId()))) {
+                        index(message);
+                    }
+                });
+            }
+        }
+        // Leaves half of the time to the broker's clients.
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+    }
+
+    private synchronized long targetOrHandOver() {
+        long target = Math.min(Math.max(skippedUntil, store.getReputFromOffset()), store.getMaxPhyOffset());
+        if (next >= target) {
+            behind = false;
+            loop.end();
+        }
+        return target;
+    }
+
+    /** Reads all headers, because a power cut may have emptied the last one. */
+    private long firstUnindexed() throws IOException {
+        File[] files = new File(StorePathConfigHelper.getStorePathIndex(
+                        store.getMessageStoreConfig().getStorePathRootDir()))
+                .listFiles(File::isFile);
+        long last = 0;
+        for (File file : files == null ? new File[0] : files) {
+            try (RandomAccessFile header = new RandomAccessFile(file, "r")) {
+                header.seek(LAST_POSITION_IN_HEADER);
+                last = Math.max(last, header.readLong());
+            }
+        }
+        return new LogMessages(store)
+                .at(last)
+                .filter(this::hasAllKeys)
+                .map(message -> message.getCommitLogOffset() + message.getMsgSize())
+                .orElse(last);
+    }
+
+    /** The keys of one message may have been split between two files. */
+    private boolean hasAllKeys(DispatchRequest message) {
+        return Stream.of(message.getUniqKey(), message.getKeys())
+                .filter(Objects::nonNull)
+                .flatMap(keys -> Stream.of(keys.split(" ", -1)))
+                .filter(key -> !key.isEmpty())
+                .allMatch(key -> StoreInternals.index(store)
+                        .queryOffset(message.getTopic(), key, 1, 0, Long.MAX_VALUE)
+                        .getPhyOffsets()
+                        .contains(message.getCommitLogOffset()));
+    }
+}

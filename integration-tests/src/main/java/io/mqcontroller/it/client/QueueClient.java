@@ -45,7 +45,12 @@ public record QueueClient(Path folder, String address) {
 
     /** Reads to the end of the queue, and commits nothing. */
     public QueueReading read(String topic, String group, long from) throws IOException {
-        List<String> report = run(List.of("read", topic, group, Long.toString(from)));
+        return read(topic, group, from, "*");
+    }
+
+    /** The same for a consumer that subscribes to these tags. */
+    public QueueReading read(String topic, String group, long from, String tags) throws IOException {
+        List<String> report = run(List.of("read", topic, group, Long.toString(from), tags));
         List<Delivery> deliveries = report.stream()
                 .filter(line -> line.startsWith("MESSAGE "))
                 .map(line -> line.split(" ", 3))

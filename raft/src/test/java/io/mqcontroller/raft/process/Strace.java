@@ -2,6 +2,7 @@ package io.mqcontroller.raft.process;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,28 @@ public final class Strace implements AutoCloseable {
     /** The same for syncs of files that are mapped into memory, as the log of a broker is. */
     public static Strace attachToMappedSyncs(long pid, String fault) throws IOException {
         return attach(pid, injecting("msync", fault));
+    }
+
+    /** The same for one thread, of whose name Linux keeps 15 characters. */
+    public static Strace attachToMappedSyncs(long pid, String thread, String fault) throws IOException {
+        List<String> command = new ArrayList<>(injecting("msync", fault));
+        command.remove("-f");
+        try (var tasks = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
+            for (Path task : tasks) {
+                if (hasName(task, thread)) {
+                    return attach(Long.parseLong(task.toFile().getName()), command);
+                }
+            }
+        }
+        throw new IOException("process " + pid + " has no thread " + thread);
+    }
+
+    private static boolean hasName(Path task, String name) {
+        try {
+            return Files.readString(task.resolve("comm")).strip().equals(name);
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     /** The same for writes of this file, which need not be there yet. */

@@ -46,7 +46,7 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
  * delete TOPIC
  * send TOPIC KEY[,KEY]... BODY_BYTES [PROPERTY=VALUE]...    OFFSET offset; several keys are one batch
  * transact TOPIC KEY commit|rollback|open
- * read TOPIC GROUP FROM                                     MESSAGE offset key ..., then OFFSET end
+ * read TOPIC GROUP FROM TAGS                                MESSAGE offset key ..., then OFFSET end
  * query TOPIC GROUP                                         OFFSET committed; 0 if there is none
  * commit TOPIC GROUP OFFSET
  * reset TOPIC GROUP OFFSET
@@ -82,7 +82,7 @@ public final class QueueCommand {
             case "delete" -> CLIENT.deleteTopicInBroker(address, args.get(0), TIMEOUT_MS);
             case "send" -> send(args.get(0), args.get(1), Integer.parseInt(args.get(2)), args.subList(3, args.size()));
             case "transact" -> transact(args.get(0), args.get(1), args.get(2));
-            case "read" -> read(args.get(0), args.get(1), Long.parseLong(args.get(2)));
+            case "read" -> read(args.get(0), args.get(1), Long.parseLong(args.get(2)), args.get(3));
             case "query" -> CommandReport.line("OFFSET " + query(args.get(0), args.get(1)));
             case "commit" -> commit(args.get(0), args.get(1), Long.parseLong(args.get(2)));
             case "reset" ->
@@ -163,10 +163,10 @@ public final class QueueCommand {
     }
 
     /** Follows the broker's corrections of the offset, as a consumer does, until a pull makes no progress. */
-    private void read(String topic, String group, long from) throws Exception {
+    private void read(String topic, String group, long from, String tags) throws Exception {
         long offset = from;
         for (int pulls = 0; pulls < MAX_PULLS; pulls++) {
-            PullResultExt result = pull(topic, group, offset);
+            PullResultExt result = pull(topic, group, offset, tags);
             report(topic, result);
             // The first pull after a reset only names the offset, which may be the one that was requested.
             if (result.getNextBeginOffset() == offset && pulls > 0) {
@@ -178,7 +178,7 @@ public final class QueueCommand {
         throw new IllegalStateException("no end after " + MAX_PULLS + " pulls, at offset " + offset);
     }
 
-    private PullResultExt pull(String topic, String group, long offset) throws Exception {
+    private PullResultExt pull(String topic, String group, long offset, String tags) throws Exception {
         PullMessageRequestHeader header = new PullMessageRequestHeader();
         header.setConsumerGroup(group);
         header.setTopic(topic);
@@ -188,7 +188,7 @@ public final class QueueCommand {
         header.setSysFlag(PullSysFlag.buildSysFlag(false, false, true, false));
         header.setCommitOffset(0L);
         header.setSuspendTimeoutMillis(0L);
-        header.setSubscription("*");
+        header.setSubscription(tags);
         header.setSubVersion(0L);
         header.setExpressionType("TAG");
         return (PullResultExt) CLIENT.pullMessage(address, header, TIMEOUT_MS, CommunicationMode.SYNC, null);

@@ -96,6 +96,7 @@ class LayersTest {
                         ".consumers",
                         ".order",
                         ".forwarding",
+                        ".health",
                         ".fencing",
                         ".replication",
                         ".positions",

@@ -26,6 +26,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.forwarding.RoutedRocketMq;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.health.HealthMonitor;
 import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.CopiedFiles;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
@@ -120,6 +121,7 @@ final class AgentAssembly {
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
     private final PeerClient peers;
+    private final HealthMonitor monitor;
     private final FollowerLoop keepAlive =
             new FollowerLoop("mqagent-keep-alive", "the keep-alive of other replicas", PeerKeepAlive.PERIOD_MS);
     private final FollowerLoop fileTimes =
@@ -201,6 +203,7 @@ final class AgentAssembly {
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
+        monitor = new HealthMonitor(broker, forwarding.admission().sends(), admission.replicationProbe(), this::agent);
         extent = new LogExtentWatch(store, Backlog.Progress.of(broker));
         Supplier<Durability> durability = () -> settings.durability(config);
         rebuilds = new RebuildRequests(
@@ -217,6 +220,7 @@ final class AgentAssembly {
                 services,
                 forwarding,
                 peers,
+                monitor,
                 durability,
                 new EffectiveSettings(settings),
                 certificates);
@@ -279,6 +283,10 @@ final class AgentAssembly {
 
     private void checkSlavesSoon() {
         agent.lookSoon();
+    }
+
+    private BrokerAgent agent() {
+        return agent;
     }
 
     private AgentStatus status() {
@@ -443,6 +451,7 @@ final class AgentAssembly {
                 .start();
 
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
+        monitor.start();
         startDatingFiles();
         if (config.get(AgentKeys.COMPANION)) {
             companion = Optional.of(new BrokerCompanion(broker, ownAddress, virtualIp, agent, login, config));
@@ -468,6 +477,7 @@ final class AgentAssembly {
     void stop(Runnable stopBroker) {
         ports.beginStop();
         keepAlive.end();
+        monitor.close();
         fileTimes.end();
         companion.ifPresent(BrokerCompanion::brokerStops);
         try {

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.admission.BrokerCredentials;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.admission.KnownReplicas;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
+import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
@@ -46,6 +47,10 @@ final class BrokerAdmission {
 
     BornHosts bornHosts() {
         return bornHosts;
+    }
+
+    ReplicationProbe replicationProbe() {
+        return new ReplicationProbe(credentials, GroupIdentity.of(settings.broker()));
     }
 
     CredentialsQuestion credentialsQuestion() {

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
+import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -14,6 +15,7 @@ import io.mqcontroller.agent.rocketmq.config.CertificateRenewal;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.health.HealthMonitor;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.logging.UnfitNotice;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
@@ -72,6 +74,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     private final ClientForwarding forwarding;
     private final PeerClient peers;
+    private final HealthMonitor monitor;
     private final Supplier<Durability> durability;
     private final Supplier<Map<String, String>> clientSettings;
     private final CertificateRenewal certificates;
@@ -107,6 +110,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             MasterServices services,
             ClientForwarding forwarding,
             PeerClient peers,
+            HealthMonitor monitor,
             Supplier<Durability> durability,
             Supplier<Map<String, String>> clientSettings,
             CertificateRenewal certificates) {
@@ -125,6 +129,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
         this.forwarding = forwarding;
         this.peers = peers;
+        this.monitor = monitor;
         this.durability = durability;
         this.clientSettings = clientSettings;
         this.certificates = certificates;
@@ -233,7 +238,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public CompletableFuture<Void> prepareHandOver(String successorAddress) {
-        return forwarding.prepare(successorAddress);
+        return monitor.withCheckOf(successorAddress, forwarding.prepare(successorAddress));
     }
 
     @Override
@@ -353,6 +358,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     @Override
     public Optional<StoreCondition> storeCondition() {
         return Optional.of(health.condition());
+    }
+
+    @Override
+    public Optional<HealthReport> health() {
+        return monitor.report();
     }
 
     @Override

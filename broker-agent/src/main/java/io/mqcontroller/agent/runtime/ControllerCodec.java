@@ -11,6 +11,8 @@ import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
+import io.mqcontroller.agent.core.health.HealthReport;
+import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.StoreCondition;
@@ -36,6 +38,8 @@ import io.mqcontroller.proto.controller.NextBrokerIdRequest;
 import io.mqcontroller.proto.controller.NodeKind;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.RelayedTruncationResponse;
+import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
@@ -56,6 +60,7 @@ public final class ControllerCodec {
     private static final int MAX_TEXT_LENGTH = 255;
 
     private static final int MAX_WARNINGS = 8;
+    private static final int MAX_FAILED_CHECKS = 8;
 
     private final GroupName group;
     private final String zone;
@@ -153,6 +158,7 @@ public final class ControllerCodec {
                         status.setDurability(durability(settings).putAllClientSettings(replica.clientSettings())));
         replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
         replica.cutOff().ifPresent(status::setCutOff);
+        replica.health().ifPresent(health -> status.setHealth(message(health)));
         StoreCondition store = replica.storeCondition().orElse(StoreCondition.HEALTHY);
         // The probe that would update the condition hangs with the disk.
         String rejection = heartbeat.unfit().equals(StoreProbe.NOT_RESPONDING)
@@ -191,6 +197,33 @@ public final class ControllerCodec {
                 .setKnown(known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked()))
                 .setCandidacy(candidacy())
                 .build();
+    }
+
+    private static ReplicaHealth.Builder message(HealthReport health) {
+        ReplicaHealth.Builder message = ReplicaHealth.newBuilder()
+                .setSyncStateSetEpoch(health.setEpoch())
+                .setSends(message(health.sends().total()))
+                .setRecentSends(message(health.sends().recent()))
+                .setSendsFail(health.sends().failing())
+                .setSendFailure(truncated(health.sends().lastFailure()))
+                .setSyncWaitMs(health.syncWaitMs())
+                .setSlowDisk(health.slowDisk())
+                .setReadOnly(health.readOnly())
+                .setNoRoute(health.noRoute());
+        health.failedChecks().stream().limit(MAX_FAILED_CHECKS).forEach(failure -> message.addFailedChecksBuilder()
+                .setBrokerId(failure.brokerId())
+                .setAddress(truncated(failure.address()))
+                .setReason(truncated(failure.reason())));
+        return message;
+    }
+
+    private static SendCounts.Builder message(SendTally sends) {
+        return SendCounts.newBuilder()
+                .setAcknowledged(sends.acknowledged())
+                .setLate(sends.late())
+                .setRejected(sends.rejected())
+                .setAbandoned(sends.abandoned())
+                .setInvalid(sends.invalid());
     }
 
     private static List<String> clientFailover(AgentConfig config) {

@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
+import io.mqcontroller.agent.core.health.HealthReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,11 @@ public interface BrokerReplica {
 
     /** Whether the store would accept a send; empty if unknown. From any thread, and without touching the disk. */
     default Optional<StoreCondition> storeCondition() {
+        return Optional.empty();
+    }
+
+    /** What the broker measures of its sends, its disk and its peers; empty if unknown. From any thread, and without blocking. */
+    default Optional<HealthReport> health() {
         return Optional.empty();
     }
 

@@ -36,6 +36,15 @@ public final class Deadlines {
         return last != null && nowMs < last.retriedUntilMs() ? last.deadlineMs() : nowMs + budgetMs(clientTimeoutMs);
     }
 
+    /** Whether {@link #ofSend} would continue an earlier attempt. */
+    public boolean isRetry(Supplier<Optional<String>> message, long nowMs) {
+        return !failures.isEmpty()
+                && message.get()
+                        .map(failures::get)
+                        .filter(last -> nowMs < last.retriedUntilMs())
+                        .isPresent();
+    }
+
     /** A client retries immediately. The same message after a pause, or after the client's timeout, is a new send. */
     public void onFailure(String message, long deadlineMs, long nowMs) {
         failures.put(message, new Failure(deadlineMs, Math.min(nowMs, deadlineMs) + MARGIN_MS));

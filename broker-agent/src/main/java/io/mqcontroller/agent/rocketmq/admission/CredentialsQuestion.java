@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.OptionalLong;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -16,6 +17,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  */
 public record CredentialsQuestion(BrokerCredentials own) implements NettyRequestProcessor {
     private static final String FIELD = "authenticates";
+    private static final String PROCESS_FIELD = "process";
     private static final long TIMEOUT_MS = 1_500;
 
     /** Says what a replica can do. */
@@ -47,10 +49,18 @@ public record CredentialsQuestion(BrokerCredentials own) implements NettyRequest
         }
     }
 
+    /** What a {@link ReplicationProbe} has to name; empty if the agent is too old for one. */
+    public static OptionalLong processIn(RemotingCommand response) {
+        String process =
+                response.getExtFields() == null ? null : response.getExtFields().get(PROCESS_FIELD);
+        return process == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(process));
+    }
+
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
         response.addExtField(FIELD, Boolean.toString(own.areConfigured()));
+        response.addExtField(PROCESS_FIELD, Long.toString(ReplicationProbe.PROCESS));
         return response;
     }
 

@@ -89,9 +89,13 @@ public final class ReplicationAdmission {
     public Optional<SlaveHandshake> admit(Socket socket) throws IOException, InterruptedException {
         socket.setSoTimeout(READ_TIMEOUT_MS);
         socket.setTcpNoDelay(true);
-        Optional<SlaveHandshake> handshake =
-                SlaveHandshake.parse(ByteBuffer.wrap(socket.getInputStream().readNBytes(SlaveHandshake.BYTES)));
-        if (handshake.isEmpty()) {
+        byte[] frame = socket.getInputStream().readNBytes(SlaveHandshake.BYTES);
+        if (ReplicationProbe.isProbe(frame)) {
+            new ReplicationProbe(credentials, group).respond(frame, socket);
+            return Optional.empty();
+        }
+        Optional<SlaveHandshake> handshake = SlaveHandshake.parse(ByteBuffer.wrap(frame));
+        if (handshake.isEmpty() || !isEnforced()) {
             return handshake;
         }
         long id = handshake.get().brokerId();

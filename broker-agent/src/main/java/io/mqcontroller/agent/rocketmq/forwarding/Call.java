@@ -1,15 +1,19 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.admission.ClientRequest;
+import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import io.netty.channel.Channel;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -22,9 +26,13 @@ final class Call implements ClientRequest {
 
     private final Arrival arrival;
     private final Type type;
-    private final long deadlineMs;
+    private final Deadline deadline;
     private final long bytes;
     private volatile boolean answered;
+    private final AtomicBoolean counted = new AtomicBoolean();
+
+    /** Says when the response is due, and whether that is the time of an earlier attempt. */
+    record Deadline(long atMs, boolean ofRetry) {}
 
     /**
      * @param processing RocketMQ's task, which authenticates the request and calls its processor; it may run again
@@ -48,10 +56,10 @@ final class Call implements ClientRequest {
         }
     }
 
-    Call(Arrival arrival, Type type, long deadlineMs) {
+    Call(Arrival arrival, Type type, Deadline deadline) {
         this.arrival = arrival;
         this.type = type;
-        this.deadlineMs = deadlineMs;
+        this.deadline = deadline;
         bytes = sizeOf(arrival.request());
     }
 
@@ -92,6 +100,18 @@ final class Call implements ClientRequest {
         answered = true;
     }
 
+    /** Counts the first outcome of a producer's send. A message fails once, however often its client retries it. */
+    void countIn(SendCounter sends, SendOutcome outcome, @Nullable String remark) {
+        if (arrival.isOwnSend()
+                && request().getCode() != RequestCode.CONSUMER_SEND_MSG_BACK
+                && counted.compareAndSet(false, true)) {
+            SendOutcome seen = outcome != SendOutcome.INVALID && isAbandoned() ? SendOutcome.ABANDONED : outcome;
+            if (!seen.isFailure() || !deadline.ofRetry()) {
+                sends.count(seen, remark);
+            }
+        }
+    }
+
     void respond(RemotingCommand response) {
         if (!answered) {
             WriteAnswers.send(arrival.channel(), request(), response);
@@ -123,7 +143,7 @@ final class Call implements ClientRequest {
 
     @Override
     public long deadlineMs() {
-        return deadlineMs;
+        return deadline.atMs();
     }
 
     @Override

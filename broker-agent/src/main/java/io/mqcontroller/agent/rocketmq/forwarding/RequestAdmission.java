@@ -7,8 +7,10 @@ import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import io.mqcontroller.agent.core.admission.Deadlines;
 import io.mqcontroller.agent.core.admission.Verdict;
+import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
@@ -45,6 +47,7 @@ public final class RequestAdmission {
     private final LongSupplier nowMs;
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
+    private final SendCounter sends = new SendCounter();
     private final int threadCount;
     private final ExecutorService threads;
     private final Thread timer = BrokerAgent.daemons("mqagent-deadlines").newThread(AgentFailure.ifEnds(this::poll));
@@ -82,6 +85,10 @@ public final class RequestAdmission {
     void close() {
         timer.interrupt();
         threads.shutdown();
+    }
+
+    public SendCounter sends() {
+        return sends;
     }
 
     public void onPromotion() {
@@ -137,17 +144,23 @@ public final class RequestAdmission {
         report(() -> queue.onArrival(call));
     }
 
-    private synchronized long assignDeadline(Call.Arrival arrival) {
+    private synchronized Call.Deadline assignDeadline(Call.Arrival arrival) {
         long timeoutMs =
                 settings.clientTimeoutMs(arrival.kind(), arrival.request().getCode());
-        return arrival.isOwnSend()
-                ? deadlines.ofSend(arrival::messageId, timeoutMs, nowMs.getAsLong())
-                : nowMs.getAsLong()
-                        + Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
+        long arrivedMs = nowMs.getAsLong();
+        if (!arrival.isOwnSend()) {
+            long leftMs = Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
+            return new Call.Deadline(arrivedMs + leftMs, false);
+        }
+        boolean retry = deadlines.isRetry(arrival::messageId, arrivedMs);
+        return new Call.Deadline(deadlines.ofSend(arrival::messageId, timeoutMs, arrivedMs), retry);
     }
 
     private void onResponse(Call call, RemotingCommand response) {
         call.markAnswered();
+        if (call.arrival().kind() == RequestKind.SEND) {
+            call.countIn(sends, SendCounter.outcomeOf(response), response.getRemark());
+        }
         boolean failedSend =
                 response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();
         if (failedSend && response.getCode() == ResponseCode.SYSTEM_BUSY) {
@@ -193,6 +206,9 @@ public final class RequestAdmission {
         if (call.type() == Type.OTHER) {
             return local.processRequest(ctx, call.request());
         } else if (call.isAnswered() || call.isAbandoned()) {
+            if (!call.isAnswered()) {
+                call.countIn(sends, SendOutcome.ABANDONED, null);
+            }
             finish(call);
             return null;
         } else if (attempt.decision.verdict() == Verdict.REJECT_NO_MASTER) {
@@ -256,7 +272,8 @@ public final class RequestAdmission {
         Call call = decision.request();
         switch (decision.verdict()) {
             case SERVE, FORWARD -> startProcessing(decision);
-            case HOLD, DROP -> {}
+            case HOLD -> {}
+            case DROP -> call.countIn(sends, SendOutcome.ABANDONED, null);
             case REJECT_NO_MASTER -> {
                 if (call.type() == Type.SEND && forwarding.availability() == Availability.FENCED) {
                     // RocketMQ's pipeline must see the send, so that PinnedConnections ends a connection to the wrong
@@ -270,6 +287,7 @@ public final class RequestAdmission {
             case REJECT_OVERLOADED -> call.respond(WriteAnswers.overloaded(call.request()));
             case TIME_OUT -> {
                 if (call.isAnsweredByDeadline()) {
+                    call.countIn(sends, SendOutcome.LATE, null);
                     CallsInFlight.of(call.connection()).dropSecondResponseTo(call.request());
                     call.respond(WriteAnswers.timedOut(call.request()));
                 }

@@ -21,6 +21,8 @@ import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -144,10 +148,16 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return residue;
     }
 
-    /** Accepts connections as RocketMQ does, and sends them through admission if the broker has credentials. */
+    /** Sends each new connection through admission. RocketMQ's own loop would log every probe of another replica. */
     private final class Acceptor extends AcceptSocketService {
+        private static final long RETRY_MS = 100;
+
+        private final MessageStoreConfig config;
+        private volatile ServerSocketChannel port;
+
         Acceptor(MessageStoreConfig config) {
             super(config);
+            this.config = config;
         }
 
         @Override
@@ -156,31 +166,41 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         }
 
         @Override
-        protected HAConnection createConnection(SocketChannel channel) throws IOException {
-            if (admission.isEnforced()) {
-                return new UnadmittedConnection(channel, () -> pending.add(channel, admission));
-            }
-            HAConnection connection = new AutoSwitchHAConnection(ConfirmedHaService.this, channel, epochs);
-            return new UnadmittedConnection(channel, () -> serve(connection));
+        public void beginAccept() throws IOException {
+            port = ServerSocketChannel.open();
+            port.socket().setReuseAddress(true);
+            port.bind(new InetSocketAddress(config.getHaListenPort()));
+            config.setHaListenPort(port.socket().getLocalPort());
         }
-    }
 
-    @Override
-    public void addConnection(HAConnection connection) {
-        if (!(connection instanceof UnadmittedConnection)) {
-            super.addConnection(connection);
+        /** Ends with the interrupt of the shutdown, which closes the port. */
+        @Override
+        public void run() {
+            while (port.isOpen()) {
+                try {
+                    pending.add(port.accept(), admission);
+                } catch (IOException e) {
+                    if (port.isOpen()) {
+                        LOG.warn("agent: the replication port cannot accept a connection: {}", e.toString());
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+                    }
+                }
+            }
+        }
+
+        @Override
+        protected HAConnection createConnection(SocketChannel channel) {
+            throw new UnsupportedOperationException("only admission creates connections");
         }
     }
 
     private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
-        serve(new AdmittedConnection(this, channel, epochs, handshake, progressed));
-    }
+        HAConnection connection = new AdmittedConnection(this, channel, epochs, handshake, progressed);
 
-    private void serve(HAConnection connection) {
         FrameJoiner.addTo(connection);
         // RocketMQ holds this lock while it ends all connections. It would miss one that is starting, or throw.
         synchronized (connectionList) {
-            super.addConnection(connection);
+            addConnection(connection);
             connection.start();
         }
         if (acceptSocketService.isStopped()) {

@@ -90,7 +90,9 @@ class ReplicationPortTest extends StoreScenario {
             for (int i = 0; i < 200; i++) {
                 try (Socket slave = connect(master)) {
                     slave.setSoTimeout(60_000);
-                    assertEquals(-1, slave.getInputStream().read());
+                    handshake(slave, 2);
+                    // Returns when the master has ended the connection.
+                    slave.getInputStream().readAllBytes();
                 }
             }
             return null;

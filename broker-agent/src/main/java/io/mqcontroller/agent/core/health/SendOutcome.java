@@ -1,0 +1,17 @@
+package io.mqcontroller.agent.core.health;
+
+/** Names what happened to a send. */
+public enum SendOutcome {
+    ACKNOWLEDGED,
+    /** It was not committed by its deadline. */
+    LATE,
+    REJECTED,
+    /** The client closed its connection before the response. */
+    ABANDONED,
+    /** It was rejected for the client's own error. */
+    INVALID;
+
+    public boolean isFailure() {
+        return this != ACKNOWLEDGED && this != INVALID;
+    }
+}

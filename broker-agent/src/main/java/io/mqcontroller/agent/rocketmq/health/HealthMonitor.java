@@ -1,0 +1,176 @@
+package io.mqcontroller.agent.rocketmq.health;
+
+import io.mqcontroller.agent.core.AgentState;
+import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.core.health.CheckFailure;
+import io.mqcontroller.agent.core.health.HealthReport;
+import io.mqcontroller.agent.core.health.SendTally;
+import io.mqcontroller.agent.core.health.SendWindow;
+import io.mqcontroller.agent.core.health.SyncWaits;
+import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.constant.PermName;
+import org.apache.rocketmq.store.MessageStore;
+
+/** Keeps the {@link HealthReport} for the heartbeats up to date, and logs when a problem begins or ends. */
+public final class HealthMonitor {
+    private static final long SAMPLE_MS = 250;
+    private static final int SAMPLES_PER_ROUND = 12;
+
+    private final BrokerController broker;
+    private final SendCounter sends;
+    private final Supplier<BrokerAgent> agent;
+    private final AddressChecks addresses;
+    private final FollowerLoop loop = new FollowerLoop("mqagent-health", "the health check", SAMPLE_MS);
+    private final Executor checks = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-health-check"));
+    private final SendWindow window = new SendWindow();
+    private final SyncWaits syncs = new SyncWaits();
+    private final RepeatedChecks<ReplicaView> replicas;
+    private final RepeatedChecks<String> nameServers;
+    private long samples;
+    private Set<String> logged = Set.of();
+    private volatile Optional<HealthReport> report = Optional.empty();
+
+    public HealthMonitor(
+            BrokerController broker, SendCounter sends, ReplicationProbe probe, Supplier<BrokerAgent> agent) {
+        this.broker = broker;
+        this.sends = sends;
+        this.agent = agent;
+        addresses = new AddressChecks(broker, probe);
+        replicas = new RepeatedChecks<>(
+                replica -> CompletableFuture.supplyAsync(() -> addresses.ofReplica(replica), checks));
+        nameServers = new RepeatedChecks<>(address ->
+                CompletableFuture.supplyAsync(() -> addresses.ofNameServer(address, this::isMaster), checks));
+    }
+
+    public void start() {
+        loop.start(this::sample, failure -> report = Optional.empty());
+    }
+
+    public void close() {
+        loop.end();
+    }
+
+    public Optional<HealthReport> report() {
+        return report;
+    }
+
+    /**
+     * Adds a check of the successor's replication address to the preparation of a switchover, because the periodic checks take seconds to
+     * report a new fault.
+     *
+     * @param preparation is cancelled when the result fails or is cancelled
+     */
+    public CompletableFuture<Void> withCheckOf(String successorAddress, CompletableFuture<Void> preparation) {
+        CompletableFuture<Void> both = new CompletableFuture<>();
+        both.whenComplete((done, failure) -> preparation.cancel(false));
+        checks.execute(() -> {
+            peers().stream()
+                    .filter(peer -> peer.address().equals(successorAddress))
+                    .findFirst()
+                    .flatMap(peer -> replicationFailure(peer).flatMap(first -> replicationFailure(peer)))
+                    .ifPresent(failure ->
+                            both.completeExceptionally(new IOException("no slave could replicate from its address "
+                                    + failure.address() + ": " + failure.reason())));
+            preparation.whenComplete((done, failure) -> {
+                if (failure == null) {
+                    both.complete(null);
+                } else {
+                    both.completeExceptionally(failure);
+                }
+            });
+        });
+        return both;
+    }
+
+    private Optional<CheckFailure> replicationFailure(ReplicaView peer) {
+        return addresses.ofReplica(peer).filter(failure -> failure.address().equals(peer.haAddress()));
+    }
+
+    private boolean isMaster() {
+        return !loop.isEnded() && agent.get().status().state() == AgentState.MASTER;
+    }
+
+    private List<ReplicaView> peers() {
+        long self = agent.get().status().brokerId();
+        return agent.get().replicas().stream()
+                .filter(replica -> replica.alive() && replica.agent() && replica.brokerId() != self)
+                .toList();
+    }
+
+    private long sample() {
+        AgentStatus status = agent.get().status();
+        if (status == null) {
+            return SAMPLE_MS;
+        }
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        int setEpoch = status.confirmed().epoch();
+        MessageStore store = broker.getMessageStore();
+        long logEnd = store.getMaxPhyOffset();
+        syncs.observe(logEnd, store.isSyncDiskFlush() ? store.getFlushedWhere() : logEnd, nowMs);
+        List<String> configured = addresses.nameServers();
+        List<CheckFailure> ofNameServers = nameServers.failures(configured, status.roleEpoch());
+        HealthReport now = new HealthReport(
+                setEpoch,
+                sampleSends(setEpoch, nowMs),
+                syncs.longestMs(),
+                syncs.isSlow(),
+                !PermName.isWriteable(broker.getBrokerConfig().getBrokerPermission()),
+                Stream.concat(replicas.failures(peers(), setEpoch).stream(), ofNameServers.stream())
+                        .toList(),
+                !configured.isEmpty() && ofNameServers.size() == configured.size());
+        report = Optional.of(now);
+        if (++samples % SAMPLES_PER_ROUND == 0) {
+            replicas.beginRound();
+            nameServers.beginRound();
+        }
+        logChanges(now);
+        return SAMPLE_MS;
+    }
+
+    private HealthReport.Sends sampleSends(int setEpoch, long nowMs) {
+        SendTally total = sends.total();
+        window.observe(total, setEpoch, nowMs);
+        SendTally recent = window.recent();
+        return new HealthReport.Sends(
+                total, recent, window.isFailing(), recent.failed() > 0 ? sends.lastFailure() : "");
+    }
+
+    private void logChanges(HealthReport now) {
+        Map<String, String> problems = new TreeMap<>();
+        if (now.sends().failing()) {
+            problems.put("most sends fail", now.sends().lastFailure());
+        }
+        if (now.slowDisk()) {
+            problems.put("the disk is slow", "the commit log waits " + now.syncWaitMs() + " ms for a sync");
+        }
+        now.failedChecks()
+                .forEach(failure -> problems.put("the check of " + failure.address() + " fails", failure.reason()));
+        BrokerLog log = new BrokerLog();
+        problems.forEach((problem, reason) -> {
+            if (!logged.contains(problem)) {
+                log.warn(problem + ": " + reason, null);
+            }
+        });
+        logged.stream()
+                .filter(problem -> !problems.containsKey(problem))
+                .forEach(problem -> log.info("no longer reported: " + problem));
+        logged = problems.keySet();
+    }
+}

@@ -1,0 +1,73 @@
+package io.mqcontroller.agent.rocketmq.health;
+
+import io.mqcontroller.agent.core.health.SendOutcome;
+import io.mqcontroller.agent.core.health.SendTally;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.Nullable;
+
+/** Counts what happens to the sends of this broker's clients. For any thread; never blocks. */
+public final class SendCounter {
+    /** The oldest supported release does not have this code. */
+    private static final int INVALID_PARAMETER = 29;
+
+    /** The errors of clients for which a supported release responds with SYSTEM_ERROR. */
+    private static final List<String> CLIENT_ERRORS = List.of(
+            "request queueId[",
+            "The specified topic",
+            "RemotingCommandException",
+            "AclException",
+            "accurate timer message is not enabled");
+
+    private final AtomicLongArray counts = new AtomicLongArray(SendOutcome.values().length);
+    private volatile String lastFailure = "";
+
+    /** An unknown code is a failure. */
+    public static SendOutcome outcomeOf(RemotingCommand response) {
+        return switch (response.getCode()) {
+            case ResponseCode.SUCCESS -> SendOutcome.ACKNOWLEDGED;
+            case ResponseCode.FLUSH_DISK_TIMEOUT, ResponseCode.FLUSH_SLAVE_TIMEOUT -> SendOutcome.LATE;
+            case ResponseCode.NO_PERMISSION,
+                    ResponseCode.TOPIC_NOT_EXIST,
+                    ResponseCode.MESSAGE_ILLEGAL,
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
+                    INVALID_PARAMETER -> SendOutcome.INVALID;
+            default ->
+                CLIENT_ERRORS.stream().anyMatch(String.valueOf(response.getRemark())::contains)
+                        ? SendOutcome.INVALID
+                        : SendOutcome.REJECTED;
+        };
+    }
+
+    /** @param remark of the response, if there is one */
+    public void count(SendOutcome outcome, @Nullable String remark) {
+        if (outcome.isFailure()) {
+            lastFailure = switch (outcome) {
+                case LATE -> "the master and its in-sync replicas did not store the message in time";
+                case ABANDONED -> "the client closed its connection before the response";
+                default -> Objects.requireNonNullElse(remark, "the broker gave no reason");
+            };
+        }
+        counts.incrementAndGet(outcome.ordinal());
+    }
+
+    public SendTally total() {
+        return new SendTally(
+                of(SendOutcome.ACKNOWLEDGED),
+                of(SendOutcome.LATE),
+                of(SendOutcome.REJECTED),
+                of(SendOutcome.ABANDONED),
+                of(SendOutcome.INVALID));
+    }
+
+    private long of(SendOutcome outcome) {
+        return counts.get(outcome.ordinal());
+    }
+
+    String lastFailure() {
+        return lastFailure;
+    }
+}

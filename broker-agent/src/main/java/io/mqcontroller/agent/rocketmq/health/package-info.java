@@ -1,0 +1,5 @@
+/** Measures whether sends succeed and a promotion would work. Samples on the thread {@code mqagent-health}, and tries addresses on others. */
+@NullMarked
+package io.mqcontroller.agent.rocketmq.health;
+
+import org.jspecify.annotations.NullMarked;

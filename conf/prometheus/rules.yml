@@ -271,6 +271,14 @@ groups:
           summary: The master of {{ $labels.cluster }}/{{ $labels.broker_name }} rejects sends, because its disk is full or has failed
           description: Run mqctl group describe {{ $labels.broker_name }} to see what each replica reports, and free disk space.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerStoreRejectsWrites.md'
+      - alert: SendsFail
+        expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason=~"SENDS_FAIL|NO_ROUTE|MASTER_READ_ONLY"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Producers cannot send to {{ $labels.cluster }}/{{ $labels.broker_name }}
+          description: Run mqctl group describe {{ $labels.broker_name }} to see why sends fail.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SendsFail.md'
       - alert: BrokerDiskNearlyFull
         expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason="DISK_NEARLY_FULL"}) > 0
         for: 5m

@@ -746,6 +746,27 @@ tests:
       - eval_time: 2m
         alertname: BrokerStoreRejectsWrites
         exp_alerts: []
+  - name: SendsFail fires
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="SENDS_FAIL"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SendsFail
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "Producers cannot send to C/broker-a"
+              description: "Run mqctl group describe broker-a to see why sends fail."
+              runbook_url: "docs/runbooks/SendsFail.md"
+  - name: SendsFail ignores a short episode
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="SENDS_FAIL"}', values: '1 stale'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SendsFail
+        exp_alerts: []
   - name: BrokerDiskNearlyFull fires
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ import { lagChart } from './lags.js';
 import { said, text } from './language.js';
 import { lossesOf } from './losses.js';
 import { STATES } from './model.js';
+import { sendChart } from './sends.js';
 import { explained, isOfPause, shownBelow } from './problems.js';
 import { settingsOf } from './settings.js';
 import { Timeline } from './timeline.js';
@@ -177,6 +178,7 @@ export class Detail {
           : [text('groups.master'), text('detail.with-epoch', { what: group.master, epoch: group.masterEpoch })],
         ['SyncStateSet', text('detail.with-epoch', { what: set(group.syncStateSet), epoch: group.syncStateSetEpoch })],
         [text('detail.lease'), leaseLeftMs > 0 ? text('detail.lease-left', { time: duration(leaseLeftMs) }) : '']),
+      this.#past?.sends ? sendChart(this.#past.sends, this.#past.events) : null,
       this.#past ? historyOf(this.#past.events, group) : null);
   }
 

@@ -7,7 +7,7 @@ const WIDTH = 300;
 const HEIGHT = 26;
 const SVG = 'http://www.w3.org/2000/svg';
 
-function svg(tag, properties, ...children) {
+export function svg(tag, properties, ...children) {
   const made = document.createElementNS(SVG, tag);
   Object.entries(properties).forEach(([name, value]) => made.setAttribute(name, value));
   made.append(...children);

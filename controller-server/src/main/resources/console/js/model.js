@@ -6,6 +6,7 @@ export const STATES = {
   none: { label: 'state.none', tone: 'bad' },
   dead: { label: 'state.dead', tone: 'bad' },
   rejects: { label: 'state.rejects', tone: 'bad' },
+  failing: { label: 'state.failing', tone: 'bad' },
   lost: { label: 'state.lost', tone: 'bad' },
   fresh: { label: 'state.fresh', tone: 'soft' },
   damaged: { label: 'state.damaged', tone: 'warn' },
@@ -23,7 +24,7 @@ const SEVERITIES = Object.keys(STATES);
 /** The state for the leader's worst problem of a group: by its code, or else by its effect. */
 const BY_CODE = { ONE_REPLICA: 'single', REPLICA_DEAD: 'behind', REPLICA_NOT_IN_SYNC: 'behind' };
 const BY_EFFECT = { NO_WRITES: 'rejects', LOST_MESSAGES: 'lost', DAMAGED_LOG: 'damaged', LOW_DISK_SPACE: 'risk', NO_SUCCESSOR: 'risk',
-  NO_FAILOVER: 'paused' };
+  NO_FAILOVER: 'paused', FAILING_SENDS: 'failing' };
 
 /** The machine that a replica is on: the host part of its address. */
 export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));

@@ -30,7 +30,8 @@ function stepOf(step, index, replicas) {
 export function explained(problem, obstacle, pause) {
   const { code, severity, since, replicas, steps, runbook } = problem;
   const says = said(code, `${problem.text}.`, {
-    states: statesOf(replicas), ids: replicas.map(({ id }) => id).join(', '), master: problem.master, terms: pause ? pauseTerms(pause) : '',
+    states: statesOf(replicas), ids: replicas.map(({ id }) => id).join(', '), master: problem.master,
+    detail: problem.detail ? `（${problem.detail}）` : '', terms: pause ? pauseTerms(pause) : '',
   });
   return element('section', { class: `problem ${TONES[severity] ?? 'warn'}` },
     element('p', {}, element('b', {}, says), since ? ` ${text('problems.since-time', { time: time(since) })}` : ''),

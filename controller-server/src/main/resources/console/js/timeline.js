@@ -5,6 +5,7 @@ import { causeOf, text } from './language.js';
 import { translate } from './translate.js';
 
 const MAX_SHOWN = 200;
+const PLANNED = ['FIRST', 'OPERATOR', 'MASTER_RESIGNED'];
 const TIMINGS = { detectionMs: 'events.detection', durationMs: 'events.election', writesPausedMs: 'events.write-pause' };
 
 /** What an event says: [text, tone]. */
@@ -63,8 +64,10 @@ function item(event, namesGroups) {
   const why = event.unclean ? `${text('events.unclean')} ${cause}` : cause;
   const timings = Object.entries(TIMINGS).filter(([field]) => event[field] !== undefined)
     .map(([field, label]) => element('span', {}, text(label, { time: timing(event[field]) })));
+  if (event.failedSends) timings.push(element('span', { class: 'bad' }, text('events.failed-sends', { sends: event.failedSends })));
+  const failover = event.kind === 'master_changed' && !PLANNED.includes(event.causeCode);
   const inputs = event.inputs ?? [];
-  return element('li', { 'data-kind': event.kind, 'data-key': event.key },
+  return element('li', { class: failover ? 'failover' : '', 'data-kind': event.kind, 'data-key': event.key },
     element('time', { datetime: event.at ? new Date(event.at).toISOString() : '' }, time(event.at)),
     namesGroups && event.name ? groupLink(event) : null,
     element('div', { class: `what ${event.unclean ? 'bad' : tone}` }, what),

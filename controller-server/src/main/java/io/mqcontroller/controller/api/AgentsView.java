@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param longestLagBytes that the slave that is furthest behind lacks; -1: not known of any
  * @param everySlave of groups that have had a master
  * @param alarmingLogs that are damaged, or were found to be lately
+ * @param sends of at most 100 groups
  */
 public record AgentsView(
         int masters,
@@ -28,12 +29,13 @@ public record AgentsView(
         long longestLagBytes,
         List<SlaveView> everySlave,
         List<LogView> alarmingLogs,
-        Optional<Certificate> firstToExpire) {
+        Optional<Certificate> firstToExpire,
+        List<GroupSends> sends) {
     /** Names a replica, and the wall-clock time at which its TLS certificate expires. */
     public record Certificate(GroupKey group, BrokerId id, long expiryMs) {}
 
     public static final AgentsView NONE =
-            new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of(), Optional.empty());
+            new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of(), Optional.empty(), List.of());
 
     public AgentsView {
         everySlave = List.copyOf(everySlave);

@@ -21,9 +21,10 @@ public record AgentFacts(
         boolean handsOver,
         boolean logDamaged,
         StoreCondition store,
+        HealthFacts health,
         OptionalLong lagBytes) {
     /** The facts of a replica whose own agent reports nothing. */
     public static AgentFacts unreported(OptionalLong lagBytes) {
-        return new AgentFacts("", 0, false, false, false, StoreCondition.HEALTHY, lagBytes);
+        return new AgentFacts("", 0, false, false, false, StoreCondition.HEALTHY, HealthFacts.UNKNOWN, lagBytes);
     }
 }

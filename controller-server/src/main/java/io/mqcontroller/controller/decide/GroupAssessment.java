@@ -36,12 +36,20 @@ public record GroupAssessment(
         boolean paused,
         Optional<BrokerId> switchingTo) {
 
-    /** Names a problem, and the replicas that cause it. */
-    public record Finding(Reason reason, List<BrokerId> replicas) {}
+    /** Names a problem, the replicas that cause it, and what their agents have measured, if anything. */
+    public record Finding(Reason reason, List<BrokerId> replicas, String detail) {
+        public Finding(Reason reason, List<BrokerId> replicas) {
+            this(reason, replicas, "");
+        }
+    }
 
     /** Says what an operator allows in a change of the master. */
     public record Options(long maxLagBytes, boolean mayLose) {
         public static final Options DEFAULT = new Options(16L << 20, false);
+    }
+
+    public GroupHealth health() {
+        return new GroupHealth(group, id -> agents.apply(id).health());
     }
 
     public boolean acceptsWrites() {
@@ -63,6 +71,9 @@ public record GroupAssessment(
         }
         if (!agents.apply(master.id()).store().rejection().isEmpty()) {
             return Optional.of(new Finding(Reason.STORE_REJECTS_WRITES, List.of(master.id())));
+        }
+        if (agents.apply(master.id()).health().readOnly()) {
+            return Optional.of(new Finding(Reason.MASTER_READ_ONLY, List.of(master.id())));
         }
         return copies().inSync() < minInSyncReplicas(master.id())
                 ? Optional.of(new Finding(Reason.TOO_FEW_IN_SYNC, slaves(id -> !holdsCopy(id))))
@@ -140,9 +151,31 @@ public record GroupAssessment(
             addIfAny(found, Reason.REPLICA_DEAD, those(id -> !live.isAlive(id)));
             addIfAny(found, Reason.REPLICA_NOT_IN_SYNC, slaves(id -> live.isAlive(id) && !isLiveMember(id)));
             addIfAny(found, Reason.REPLICA_UNFIT, those(this::isUnfitMember));
+            found.replaceAll(this::withMeasuredCause);
+            found.addAll(health().problems());
         }
+        found.replaceAll(RejectedHistory.of(this)::blame);
         found.sort(Comparator.comparing(Finding::reason));
         return found;
+    }
+
+    private Finding withMeasuredCause(Finding finding) {
+        Function<BrokerId, Optional<String>> cause =
+                switch (finding.reason()) {
+                    case TOO_FEW_IN_SYNC, NO_OTHER_IN_SYNC, REPLICA_NOT_IN_SYNC, REPLICA_UNFIT ->
+                        this::measuredObstacle;
+                    default -> id -> Optional.empty();
+                };
+        return finding.replicas().stream()
+                .flatMap(id -> cause.apply(id).stream())
+                .findFirst()
+                .map(detail -> new Finding(finding.reason(), finding.replicas(), detail))
+                .orElse(finding);
+    }
+
+    /** What the agents' checks have found that keeps a fit member from taking over, or another replica from replicating. */
+    public Optional<String> measuredObstacle(BrokerId id) {
+        return isSoundMember(id) ? health().whyUnready(id) : health().whyMasterIsUnreachable(id);
     }
 
     private static void addIfAny(List<Finding> found, Reason reason, List<BrokerId> replicas) {
@@ -163,7 +196,7 @@ public record GroupAssessment(
 
     /** Whether the replica could replace a failed master, and would give consumers the same messages. */
     public boolean canTakeOver(BrokerId id) {
-        return isSoundMember(id) && !lacksBacklog(id);
+        return isSoundMember(id) && !lacksBacklog(id) && health().whyUnready(id).isEmpty();
     }
 
     /** Whether the replica is alive and in the SyncStateSet, but should not be master. */
@@ -195,7 +228,8 @@ public record GroupAssessment(
     }
 
     private Explanation explain(BrokerId id) {
-        return EligibilityReport.explain(group, live, id, agents.apply(id).unfit());
+        return EligibilityReport.explain(
+                group, live, id, RejectedHistory.of(this).causeOf(id));
     }
 
     /** Whether the master's agent can pause writes until a slave has caught up. */
@@ -235,6 +269,10 @@ public record GroupAssessment(
         }
         if (!isSoundMember(to)) {
             return Optional.of("NOT_ELIGIBLE: " + name(to) + ": " + explain(to).text());
+        }
+        Optional<String> unready = health().whyUnready(to);
+        if (unready.isPresent()) {
+            return Optional.of("NOT_ELIGIBLE: " + name(to) + " would fail as master: " + unready.get());
         }
         if (replica(to).drained()) {
             return Optional.of("DRAINED: " + name(to) + " is being drained; undrain it first");

@@ -12,7 +12,8 @@ import java.util.function.Predicate;
  * Chooses the master among the live {@link Candidates}, which hold every acknowledged message. In the first
  * election of a group every registered live replica is a candidate, since no message was acknowledged under these
  * controllers. Replicas that have resigned and learners are never chosen, unfit ones only without a fit candidate, then
- * those that lack unconsumed messages only if all do, then drained ones only if all are drained.
+ * those that lack unconsumed messages only if all do, then unreachable or read-only ones, then drained ones
+ * only if all are drained.
  * A drained master stays until it has handed over.
  */
 public final class InSyncFirstPolicy implements ElectionPolicy {
@@ -73,7 +74,8 @@ public final class InSyncFirstPolicy implements ElectionPolicy {
         }
         Candidates logs = new Candidates(group, live);
         List<BrokerId> whole = preferring(candidates, id -> !logs.lacksBacklog(id));
-        return Ranking.best(preferring(whole, id -> !group.replicas().get(id).drained()), live);
+        List<BrokerId> ready = preferring(whole, id -> !live.unready().contains(id));
+        return Ranking.best(preferring(ready, id -> !group.replicas().get(id).drained()), live);
     }
 
     /** The preferred replicas, or all if none is preferred. */

@@ -18,11 +18,17 @@ public final class ElectionCauses {
     private record Election(GroupKey group, int masterEpoch) {}
 
     private final HistorySink history;
+    private final FailedSends failedSends;
     private final Map<GroupKey, Cause> open = new HashMap<>();
     private final Map<Election, Cause> uncommitted = new HashMap<>();
 
     public ElectionCauses(HistorySink history) {
         this.history = history;
+        failedSends = new FailedSends(history);
+    }
+
+    public FailedSends failedSends() {
+        return failedSends;
     }
 
     /** The group needs another master, whether one is found or not. */
@@ -63,7 +69,8 @@ public final class ElectionCauses {
                         EligibilityReport.inputs(cause.group(), cause.live()),
                         OptionalLong.of(nowMs - cause.sinceMs()),
                         cause.detectionMs(),
-                        OptionalLong.empty());
+                        OptionalLong.empty(),
+                        0);
     }
 
     /** Adds the pause in writes to the event of the group's newest election. */

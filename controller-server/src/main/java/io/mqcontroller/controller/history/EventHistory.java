@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -107,19 +107,26 @@ public final class EventHistory implements HistorySink {
 
     @Override
     public void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {
-        if (amend(group, masterEpoch, pausedMs)) {
+        if (amend(group, masterEpoch, decided -> decided.withWritesPaused(pausedMs))) {
             listener.run();
         }
     }
 
-    private synchronized boolean amend(GroupKey group, int masterEpoch, long pausedMs) {
+    @Override
+    public void sendsFailed(GroupKey group, int masterEpoch, long sends) {
+        if (amend(group, masterEpoch, decided -> decided.withFailedSends(sends))) {
+            listener.run();
+        }
+    }
+
+    private synchronized boolean amend(GroupKey group, int masterEpoch, UnaryOperator<HistoryEvent.Decided> amendment) {
         for (Iterator<Slot> newestFirst = others.descendingIterator(); newestFirst.hasNext(); ) {
             Slot slot = newestFirst.next();
             HistoryEvent event = slot.seen.event();
             if (event.kind() == Kind.MASTER_CHANGED
                     && event.after().masterEpoch() == masterEpoch
                     && group.equals(event.group().orElse(null))) {
-                slot.seen = new Seen(event.withWritesPaused(OptionalLong.of(pausedMs)), slot.seen.atWallMs());
+                slot.seen = new Seen(event.amended(amendment), slot.seen.atWallMs());
                 amendments++;
                 return true;
             }

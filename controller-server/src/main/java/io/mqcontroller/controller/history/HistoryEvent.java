@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /**
  * An event of the history that operators see. Index and ordinal are the same on every controller.
@@ -117,16 +118,29 @@ public record HistoryEvent(
      * @param durationMs from the moment in which the leader found the election necessary until it was committed
      * @param detectionMs from the old master's last heartbeat until that moment
      * @param writesPausedMs from the old master's last report that it accepts writes until the new master's first
+     * @param failedSends that the brokers saw fail around the election
      */
     public record Decided(
-            List<String> inputs, OptionalLong durationMs, OptionalLong detectionMs, OptionalLong writesPausedMs) {
+            List<String> inputs,
+            OptionalLong durationMs,
+            OptionalLong detectionMs,
+            OptionalLong writesPausedMs,
+            long failedSends) {
         /** A decision that replaced no master. */
         public Decided(List<String> inputs, OptionalLong durationMs) {
-            this(inputs, durationMs, OptionalLong.empty(), OptionalLong.empty());
+            this(inputs, durationMs, OptionalLong.empty(), OptionalLong.empty(), 0);
         }
 
         public Decided {
             inputs = List.copyOf(inputs);
+        }
+
+        Decided withWritesPaused(long ms) {
+            return new Decided(inputs, durationMs, detectionMs, OptionalLong.of(ms), failedSends);
+        }
+
+        Decided withFailedSends(long sends) {
+            return new Decided(inputs, durationMs, detectionMs, writesPausedMs, sends);
         }
     }
 
@@ -166,8 +180,8 @@ public record HistoryEvent(
                 Optional.of(operation));
     }
 
-    /** This election with the length of its pause in writes. */
-    HistoryEvent withWritesPaused(OptionalLong ms) {
+    /** This election with what was learned after it. */
+    HistoryEvent amended(UnaryOperator<Decided> amendment) {
         return new HistoryEvent(
                 kind,
                 index,
@@ -178,7 +192,7 @@ public record HistoryEvent(
                 after,
                 cause,
                 unclean,
-                decision.map(known -> new Decided(known.inputs(), known.durationMs(), known.detectionMs(), ms)),
+                decision.map(amendment),
                 leader,
                 replayed,
                 operation);

@@ -9,4 +9,7 @@ public interface HistorySink {
 
     /** Completes the event of the election under this masterEpoch, if it is still kept. */
     default void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {}
+
+    /** Sets how many sends have failed around that election so far. */
+    default void sendsFailed(GroupKey group, int masterEpoch, long sends) {}
 }

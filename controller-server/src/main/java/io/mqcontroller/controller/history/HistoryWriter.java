@@ -174,6 +174,9 @@ public final class HistoryWriter {
                 Optional.empty(),
                 replayed,
                 change.operation()));
+        if (effect.own() && change.kind() == Kind.MASTER_CHANGED) {
+            causes.failedSends().onElection(change.group(), change.after().masterEpoch(), nowMs);
+        }
     }
 
     /** Applies the records of one entry in order, to know the roles before and after each. */

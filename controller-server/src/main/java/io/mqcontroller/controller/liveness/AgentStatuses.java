@@ -3,16 +3,22 @@ package io.mqcontroller.controller.liveness;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
+import io.mqcontroller.controller.api.GroupSends;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.SlaveLag;
 import io.mqcontroller.controller.api.SlaveView;
 import io.mqcontroller.controller.decide.AgentFacts;
+import io.mqcontroller.controller.decide.GroupHealth;
+import io.mqcontroller.controller.decide.HealthFacts;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
+import io.mqcontroller.proto.controller.ReplicaHealth;
+import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,6 +73,8 @@ public final class AgentStatuses {
 
     /** For how long a repaired corruption raises an alert: its cause may still be there. */
     private static final long DIFFERENCE_SHOWN_MS = 3_600_000;
+
+    private static final int MAX_GROUPS_WITH_SENDS = 100;
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
 
@@ -133,7 +141,68 @@ public final class AgentStatuses {
                         said.knowsHandOver,
                         isLogDamaged(said.status),
                         said.store(),
+                        healthOf(group, id),
                         lagBytes);
+    }
+
+    private HealthFacts healthOf(BrokerGroup group, BrokerId id) {
+        Said said = agents.get(new ReplicaKey(group.key(), id));
+        if (said == null || !said.status.hasHealth()) {
+            return HealthFacts.UNKNOWN;
+        }
+        ReplicaHealth health = said.status.getHealth();
+        boolean current = health.getSyncStateSetEpoch() == group.syncStateSet().epoch();
+        return new HealthFacts(
+                new HealthFacts.Sends(
+                        health.getRecentSends().getAcknowledged(),
+                        GroupSends.failed(health.getRecentSends()),
+                        current && health.getSendsFail(),
+                        health.getSendFailure()),
+                OptionalLong.of(health.getSyncWaitMs()),
+                health.getSlowDisk(),
+                health.getReadOnly(),
+                health.getFailedChecksList().stream()
+                        .filter(check -> current || check.getBrokerId() == 0)
+                        .map(check -> new HealthFacts.Check(
+                                Optional.of(check.getBrokerId())
+                                        .filter(target -> target > 0)
+                                        .map(BrokerId::new),
+                                check.getAddress(),
+                                check.getReason()))
+                        .toList(),
+                health.getNoRoute());
+    }
+
+    private static boolean hasFindings(ReplicaHealth health) {
+        return health.getSendsFail()
+                || health.getSlowDisk()
+                || health.getReadOnly()
+                || health.getFailedChecksCount() > 0;
+    }
+
+    /** Whether the slave would fail as master. Cheap unless an agent of the group has found something. */
+    public boolean isUnready(BrokerGroup group, BrokerId id) {
+        for (BrokerId other : group.replicas().keySet()) {
+            Said said = agents.get(new ReplicaKey(group.key(), other));
+            if (said != null && hasFindings(said.status.getHealth())) {
+                return new GroupHealth(group, replica -> healthOf(group, replica))
+                        .whyUnready(id)
+                        .isPresent();
+            }
+        }
+        return false;
+    }
+
+    /** The failed sends that this heartbeat adds, before it is taken in. Of an agent that was silent, only the recent ones are new. */
+    public long newlyFailedSends(ReplicaKey key, AgentHeartbeat heartbeat) {
+        Said said = agents.get(key);
+        ReplicaHealth now = heartbeat.status().getHealth();
+        return said == null
+                ? GroupSends.failed(now.getRecentSends())
+                : Math.max(
+                        0,
+                        GroupSends.failed(now.getSends())
+                                - GroupSends.failed(said.status.getHealth().getSends()));
     }
 
     /** Whether the agent reports nothing that could be a problem in a group whose replicas are all alive and in sync. */
@@ -143,6 +212,7 @@ public final class AgentStatuses {
                 || (said.status.getDurability().getMinInSyncReplicas()
                                 < Math.max(2, group.replicas().size())
                         && !isLogDamaged(said.status)
+                        && !hasFindings(said.status.getHealth())
                         && said.store().equals(StoreCondition.HEALTHY)
                         && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
     }
@@ -197,7 +267,23 @@ public final class AgentStatuses {
                 slaves.stream().mapToLong(slave -> slave.lag().bytes()).max().orElse(-1),
                 slaves,
                 alarmingLogs,
-                firstToExpire());
+                firstToExpire(),
+                recentSends());
+    }
+
+    private List<GroupSends> recentSends() {
+        Map<GroupKey, SendCounts> sums = new HashMap<>();
+        agents.forEach((key, said) -> {
+            SendCounts recent = said.status.getHealth().getRecentSends();
+            if (recent.getSerializedSize() > 0) {
+                sums.merge(key.group(), recent, GroupSends::sum);
+            }
+        });
+        return sums.entrySet().stream()
+                .map(sum -> new GroupSends(sum.getKey(), sum.getValue()))
+                .sorted(GroupSends.BY_INTEREST)
+                .limit(MAX_GROUPS_WITH_SENDS)
+                .toList();
     }
 
     /** Ties are broken by name, because a series that changed its labels would restart the alert's timer. */

@@ -23,6 +23,7 @@ final class ReplicaLife {
     Fitness fitness = Fitness.FIT;
     String haAddress = "";
     String zone = "";
+    boolean unready;
     Candidacy candidacy = Candidacy.UNKNOWN;
 
     /** Until when an election waits for other members, if this replica may have lost the end of its log. */

@@ -174,6 +174,10 @@ public final class ReplicaLiveness {
         life.zone = life.zone.equals(zone) ? life.zone : zone;
     }
 
+    public void setUnready(ReplicaKey key, boolean unready) {
+        findOrCreate(key).unready = unready;
+    }
+
     /** The zones of the group's replicas, where known. */
     public SortedMap<BrokerId, String> zonesOf(BrokerGroup group) {
         SortedMap<BrokerId, String> zones = new TreeMap<>();
@@ -278,10 +282,14 @@ public final class ReplicaLiveness {
             return LivenessView.EMPTY;
         }
         SortedMap<BrokerId, ReplicaReport> reports = new TreeMap<>();
+        List<BrokerId> unready = new ArrayList<>();
         for (ReplicaLife life : lives.values()) {
             reports.put(life.key.id(), life.report(nowMs));
+            if (life.unready) {
+                unready.add(life.key.id());
+            }
         }
-        return new LivenessView(reports);
+        return new LivenessView(reports, unready);
     }
 
     /** End of the replica's log by its newest heartbeat, or -1. */

@@ -26,6 +26,7 @@ import io.mqcontroller.controller.mastership.Losses;
 import io.mqcontroller.controller.mastership.MasterLeases;
 import io.mqcontroller.controller.mastership.RecordCorrections;
 import io.mqcontroller.controller.mastership.RoleViews;
+import io.mqcontroller.controller.mastership.SlowMasters;
 import io.mqcontroller.controller.mastership.SwitchOvers;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.replication.LossCodec;
@@ -56,6 +57,7 @@ final class AgentHeartbeats {
     private final SwitchOvers switchOvers;
     private final GroupAssessor assessor;
     private final DamagedMasters damagedMasters;
+    private final SlowMasters slowMasters;
     private final LogComparisonOrders logOrders;
     private final IdentityConflicts identities;
     private final RecordCorrections corrections;
@@ -88,6 +90,7 @@ final class AgentHeartbeats {
         this.switchOvers = switchOvers;
         this.assessor = assessor;
         this.damagedMasters = damagedMasters;
+        slowMasters = new SlowMasters(clock, assessor);
         this.logOrders = logOrders;
         this.identities = identities;
         this.corrections = corrections;
@@ -170,7 +173,7 @@ final class AgentHeartbeats {
             return foreign;
         }
         HeartbeatResult result =
-                intake.hear(reportOf(heartbeat, key), log.leader().orElseThrow());
+                intake.hear(reportOf(heartbeat, group.get()), log.leader().orElseThrow());
         if (result == HeartbeatResult.ID_TAKEN) {
             return Optional.of(
                     identities.taken(new Claimant(new ReplicaKey(key, heartbeat.id()), heartbeat.address())));
@@ -182,7 +185,9 @@ final class AgentHeartbeats {
         noteMissedMaster(heartbeat, group.get());
         ReplicaKey replica = new ReplicaKey(key, heartbeat.id());
         liveness.setZone(replica, heartbeat.status().getZone());
+        elections.causes().failedSends().onFailed(key, statuses.newlyFailedSends(replica, heartbeat), clock.nowMs());
         observer.onAgentHeartbeat(statuses.take(replica, heartbeat));
+        liveness.setUnready(replica, statuses.isUnready(group.get(), heartbeat.id()));
         return Optional.empty();
     }
 
@@ -203,9 +208,9 @@ final class AgentHeartbeats {
         return Optional.of(new Reply.Refused<>(refusal, message));
     }
 
-    private HeartbeatReport reportOf(AgentHeartbeat heartbeat, GroupKey key) {
+    private HeartbeatReport reportOf(AgentHeartbeat heartbeat, BrokerGroup group) {
         return new HeartbeatReport(
-                key,
+                group.key(),
                 heartbeat.id(),
                 heartbeat.address(),
                 Math.max(heartbeat.lastEpoch(), -1),
@@ -215,14 +220,14 @@ final class AgentHeartbeats {
                 heartbeat.priority(),
                 heartbeat.connection().value(),
                 clock.nowMs(),
-                fitnessOf(heartbeat),
+                fitnessOf(heartbeat, group),
                 heartbeat.haAddress(),
                 heartbeat.knownMasterEpoch(),
                 "",
                 heartbeat.candidacy());
     }
 
-    private static Fitness fitnessOf(AgentHeartbeat heartbeat) {
+    private Fitness fitnessOf(AgentHeartbeat heartbeat, BrokerGroup group) {
         if (heartbeat.learner()) {
             return Fitness.LEARNER;
         }
@@ -231,6 +236,6 @@ final class AgentHeartbeats {
         if (heartbeat.resigns() && heartbeat.handOver().to().isEmpty()) {
             return Fitness.RESIGNED;
         }
-        return heartbeat.unfit().isEmpty() ? Fitness.FIT : Fitness.UNFIT;
+        return heartbeat.unfit().isEmpty() && !slowMasters.replaces(heartbeat, group) ? Fitness.FIT : Fitness.UNFIT;
     }
 }

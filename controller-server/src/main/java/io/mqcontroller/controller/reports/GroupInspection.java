@@ -13,6 +13,7 @@ import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.LossAccounting;
+import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.decide.SurvivalRules;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LivenessDetails;
@@ -123,9 +124,9 @@ public final class GroupInspection {
     }
 
     /** Prefers the reason that the replica's agent reports. */
-    private Explanation whyNotInSync(BrokerGroup group, BrokerId id, boolean alive) {
+    private Explanation whyNotInSync(BrokerGroup group, BrokerId id, boolean alive, String cause) {
         boolean out = group.master().isPresent() && !group.syncStateSet().contains(id);
-        String unfit = out && alive ? agents.unfit(new ReplicaKey(group.key(), id)) : "";
+        String unfit = out && alive ? cause : "";
         return unfit.isEmpty() ? logs.whyNotInSync(group, id) : Explanation.of(Why.AGENT_SAYS, unfit, "text", unfit);
     }
 
@@ -238,7 +239,9 @@ public final class GroupInspection {
         ReplicaReport report = assessment.live().of(id);
         LivenessDetails life = liveness.lifeOf(key);
         Explanation notElectable = assessment.whyNotElectable(id);
-        Explanation notInSync = whyNotInSync(group, id, report.alive());
+        String unfit = assessment.measuredObstacle(id).orElseGet(() -> RejectedHistory.of(assessment)
+                .causeOf(id));
+        Explanation notInSync = whyNotInSync(group, id, report.alive(), unfit);
         ReplicaDetails.Builder message = ReplicaDetails.newBuilder()
                 .setBrokerId(id.value())
                 .setAddress(replica.address())
@@ -259,7 +262,7 @@ public final class GroupInspection {
                 .setNotInSync(notInSync.text())
                 .setNotInSyncReason(StateMessages.of(notInSync))
                 .addAllRejectedCopies(problems.copiesOf(key))
-                .setUnfit(agents.unfit(key))
+                .setUnfit(unfit)
                 .setDrained(replica.drained())
                 .setDrainedAtWallMs(replica.drainedAtWallMs())
                 .setLacksBacklog(assessment.lacksBacklog(id))
@@ -286,6 +289,9 @@ public final class GroupInspection {
                 .setBrokerVersionWarning(status.getBrokerVersionWarning())
                 .setCertificateExpiryMs(status.getCertificateExpiryMs())
                 .setCutOff(status.getCutOff());
+        if (status.hasHealth()) {
+            message.setHealth(status.getHealth());
+        }
         if (status.hasDurability()) {
             message.setDurability(status.getDurability());
         }

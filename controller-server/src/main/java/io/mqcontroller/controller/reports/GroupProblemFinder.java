@@ -163,7 +163,8 @@ public final class GroupProblemFinder {
                     sinceMs(group, Reason.ONE_REPLICA, nowMs),
                     Optional.empty(),
                     Optional.empty(),
-                    GroupProblem.Copies.ONE));
+                    GroupProblem.Copies.ONE,
+                    ""));
         }
         GroupAssessment assessment = assessor.assess(group);
         BiFunction<Finding, Optional<GroupProblem>, GroupProblem> dated = (finding, hidden) -> new GroupProblem(
@@ -174,7 +175,8 @@ public final class GroupProblemFinder {
                 sinceMs(group, finding.reason(), nowMs),
                 log.speculative().pauseOf(group),
                 hidden,
-                assessment.copies());
+                assessment.copies(),
+                finding.detail());
         List<Finding> all = findings(assessment);
         Optional<GroupProblem> ofReplicas = all.stream()
                 .filter(finding -> finding.reason().isOfReplicas())

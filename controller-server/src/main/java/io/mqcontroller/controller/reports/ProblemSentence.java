@@ -75,6 +75,8 @@ final class ProblemSentence {
         boolean single = affected.size() == 1;
         return switch (effect) {
             case NO_WRITES -> single ? "accepts no writes" : "accept no writes";
+            case FAILING_SENDS -> single ? "has failing sends" : "have failing sends";
+            case FAILED_CHECK -> single ? "fails a background check" : "fail a background check";
             case LOST_MESSAGES ->
                 (single ? "has lost " : "have lost ") + lost(affected) + " that may have been acknowledged";
             case NO_FAILOVER -> single ? "has automatic elections paused" : "have automatic elections paused";

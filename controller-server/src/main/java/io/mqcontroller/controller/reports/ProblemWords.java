@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.decide.Candidates;
+import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -43,14 +45,17 @@ final class ProblemWords {
         ProblemWords words = new ProblemWords(problem);
         BrokerGroup group = problem.group();
         Collection<BrokerId> mentioned = words.mentioned();
+        Optional<String> suspect = RejectedHistory.text(problem);
         var message = io.mqcontroller.proto.controller.GroupProblem.newBuilder()
                 .setGroup(StateMessages.of(group.key()))
                 .setCode(problem.reason().name())
                 .setSeverity(problem.reason().effect().severity().code())
                 .setSinceWallMs(sinceWallMs)
-                .setText(group.key() + " " + words.text(mentioned))
+                .setText(group.key() + " " + suspect.orElseGet(() -> words.text(mentioned))
+                        + (problem.detail().isEmpty() ? "" : ": " + problem.detail()))
+                .setDetail(problem.detail())
                 .addAllSteps(words.steps(mentioned))
-                .setRunbook(site + RUNBOOKS + words.runbook())
+                .setRunbook(site + RUNBOOKS + (suspect.isPresent() ? RejectedHistory.RUNBOOK : words.runbook()))
                 .setMaster(StateMessages.id(group.master()))
                 .addAllSyncStateSet(StateMessages.ids(group.syncStateSet().members()));
         mentioned.forEach(id -> message.addReplicasBuilder()
@@ -101,6 +106,11 @@ final class ProblemWords {
                         + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
             case STORE_REJECTS_WRITES ->
                 "accepts no writes: the disk of its master " + master() + " is full or has failed";
+            case MASTER_READ_ONLY ->
+                "accepts no writes: the brokerPermission of its master " + master() + " forbids them";
+            case SENDS_FAIL -> "fails most sends, on " + ids(mentioned);
+            case NO_ROUTE -> "has no writable route, so producers cannot find its master";
+            case CHECK_FAILED -> "accepts writes, but a background check fails";
             case DISK_NEARLY_FULL -> "accepts writes, but is running out of disk space on " + ids(mentioned);
             case TOO_FEW_IN_SYNC -> "accepts no writes: " + problem.copies().text() + states(mentioned);
             case TOO_FEW_AFTER_FAILOVER ->
@@ -285,7 +295,14 @@ final class ProblemWords {
                         "Stop the rejected broker, and keep its store: it may hold messages that no replica has.",
                         "",
                         ""));
-            case ELECTION_WAITS, MASTER_NOT_CONFIRMED, REPLICA_NOT_IN_SYNC, REPLICA_UNFIT -> {
+            case ELECTION_WAITS,
+                    MASTER_NOT_CONFIRMED,
+                    REPLICA_NOT_IN_SYNC,
+                    REPLICA_UNFIT,
+                    MASTER_READ_ONLY,
+                    SENDS_FAIL,
+                    NO_ROUTE,
+                    CHECK_FAILED -> {
                 // Passes, or the first step says what is in the way.
             }
         }
@@ -347,6 +364,7 @@ final class ProblemWords {
             case MESSAGES_LOST -> "MessagesLost";
             case FAILOVER_PAUSED, ELECTIONS_PAUSED -> "ElectionsPaused";
             case REPLICA_UNFIT -> "SlaveUnfit";
+            case MASTER_READ_ONLY, SENDS_FAIL, NO_ROUTE, CHECK_FAILED -> "SendsFail";
             case STORE_REJECTS_WRITES -> "BrokerStoreRejectsWrites";
             case DISK_NEARLY_FULL -> "BrokerDiskNearlyFull";
             case LOG_DAMAGED -> "LogDamaged";

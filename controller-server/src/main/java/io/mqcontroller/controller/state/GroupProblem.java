@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param sinceMs since when the group has had this effect, by the loop's clock
  * @param pause of this group or of all groups
  * @param hidden the worst problem of the replicas, if a loss or a pause takes precedence over it
+ * @param detail what the agents have measured, or ""
  */
 public record GroupProblem(
         BrokerGroup group,
@@ -22,7 +23,8 @@ public record GroupProblem(
         long sinceMs,
         Optional<ElectionPause> pause,
         Optional<GroupProblem> hidden,
-        Copies copies) {
+        Copies copies,
+        String detail) {
 
     /** Counts the replicas that store a write, and those that the master's {@code minInSyncReplicas} requires. */
     public record Copies(int inSync, int required) {
@@ -42,7 +44,7 @@ public record GroupProblem(
 
     /** The same problem, with the liveness of the group's replicas. */
     public GroupProblem with(LivenessView known) {
-        return new GroupProblem(group, known, reason, replicas, sinceMs, pause, hidden, copies);
+        return new GroupProblem(group, known, reason, replicas, sinceMs, pause, hidden, copies, detail);
     }
 
     /** The worst problem apart from losses and pauses. */
@@ -73,6 +75,7 @@ public record GroupProblem(
     /** What a problem does to the users of a group; the worst first. */
     public enum Effect {
         NO_WRITES(Severity.CRITICAL),
+        FAILING_SENDS(Severity.CRITICAL),
         LOST_MESSAGES(Severity.CRITICAL),
         NO_FIRST_MASTER(Severity.WARNING),
         DAMAGED_LOG(Severity.WARNING),
@@ -80,7 +83,8 @@ public record GroupProblem(
         NO_SUCCESSOR(Severity.WARNING),
         DUPLICATE_IDENTITY(Severity.WARNING),
         NO_FAILOVER(Severity.WARNING),
-        NOT_WHOLE(Severity.INFO);
+        NOT_WHOLE(Severity.INFO),
+        FAILED_CHECK(Severity.INFO);
 
         private final Severity severity;
 
@@ -108,6 +112,12 @@ public record GroupProblem(
 
         /** Its master rejects sends, because fewer replicas than {@code minInSyncReplicas} are in sync. */
         TOO_FEW_IN_SYNC(Effect.NO_WRITES),
+        /** The {@code brokerPermission} of its master forbids writes. */
+        MASTER_READ_ONLY(Effect.NO_WRITES),
+        /** Most valid sends have failed for several seconds, whatever the cause. */
+        SENDS_FAIL(Effect.FAILING_SENDS),
+        /** No name server gives producers a writable route to its master. */
+        NO_ROUTE(Effect.FAILING_SENDS),
         /** It has an open loss of messages that may have been acknowledged. */
         MESSAGES_LOST(Effect.LOST_MESSAGES),
         /** It has never had a master. */
@@ -132,7 +142,9 @@ public record GroupProblem(
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
         REPLICA_NOT_IN_SYNC(Effect.NOT_WHOLE),
         /** A slave in the SyncStateSet is unfit or lacks unconsumed messages, and others could take over. */
-        REPLICA_UNFIT(Effect.NOT_WHOLE);
+        REPLICA_UNFIT(Effect.NOT_WHOLE),
+        /** An agent cannot use a name server or another replica, or its disk is slow. */
+        CHECK_FAILED(Effect.FAILED_CHECK);
 
         private final Effect effect;
 

@@ -5,6 +5,7 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.mqctl.report.Units;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.Event;
 import io.mqcontroller.proto.controller.EventKind;
 import io.mqcontroller.wire.json.JsonView;
@@ -170,7 +171,7 @@ public final class EventReports {
     }
 
     private static boolean isTimed(Event event) {
-        return event.hasDetectionMs() || event.hasWritesPausedMs();
+        return event.hasDetectionMs() || event.hasWritesPausedMs() || event.getFailedSends() > 0;
     }
 
     private static String timing(Event event) {
@@ -183,6 +184,9 @@ public final class EventReports {
         }
         if (event.hasWritesPausedMs()) {
             parts.add("writes paused " + Units.duration(event.getWritesPausedMs()));
+        }
+        if (event.getFailedSends() > 0) {
+            parts.add("brokers saw " + Plural.count(event.getFailedSends(), "send") + " fail");
         }
         return String.join(", ", parts);
     }

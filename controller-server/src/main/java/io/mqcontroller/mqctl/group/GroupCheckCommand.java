@@ -7,6 +7,7 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -119,6 +120,12 @@ public final class GroupCheckCommand extends SessionCommand {
     }
 
     private List<String> troublesOf(GroupDetails group) {
-        return new GroupCheck(maxAge, maxBehind).troublesOf(group, replica -> true);
+        List<String> troubles = new ArrayList<>(new GroupCheck(maxAge, maxBehind).troublesOf(group, replica -> true));
+        // These do not hold up a roll or a rebuild, which may be their remedy, or the reason for a closed route.
+        GroupProblem problem = GroupReports.replicaProblem(group);
+        if (List.of("SENDS_FAIL", "NO_ROUTE").contains(problem.getCode())) {
+            troubles.add("the group " + GroupReports.withoutName(group, problem));
+        }
+        return troubles;
     }
 }

@@ -41,7 +41,7 @@ final class GroupJson {
             .rename("silentMs", "heartbeatAgeMs")
             .time("drainedAtWallMs", "drainedSince")
             .set("durability", replica -> DURABILITY.fields(replica.getDurability()))
-            .nullIfEmpty("haAddress", "zone", "notElectable", "notInSync", "unfit", "cutOff", "durability")
+            .nullIfEmpty("haAddress", "zone", "notElectable", "notInSync", "unfit", "cutOff", "durability", "health")
             .nullUnless(replica -> replica.getSilentMs() >= 0, "heartbeatAgeMs")
             .nullUnless(ReplicaDetails::getAgent, "leaseRemainingMs", "fencings")
             .omit(

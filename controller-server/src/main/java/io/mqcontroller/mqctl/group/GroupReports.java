@@ -226,6 +226,7 @@ public final class GroupReports {
         group.getReplicasList().stream()
                 .filter(ReplicaDetails::getLacksBacklog)
                 .forEach(replica -> report.line(missingBeginning(replica) + " while it is master", Tone.WARNING));
+        HealthReports.addTo(report, group);
         describeIncidents(report, group);
         report.table(replicas(group));
         masterOf(group).ifPresent(master -> explainOlderEpochs(report, group, master));
@@ -338,9 +339,13 @@ public final class GroupReports {
                     partial && replica.hasMinOffset() ? replica.getMinOffset() : Table.NOTHING,
                     replica.getMaxOffset() < 0 ? "-" : replica.getMaxOffset(),
                     SlaveLagText.cell(group, replica),
-                    replica.getNotElectable().isEmpty() ? "yes" : replica.getNotElectable());
+                    replica.getNotElectable().isEmpty() ? electable(replica) : replica.getNotElectable());
         }
         return table;
+    }
+
+    private static Cell electable(ReplicaDetails replica) {
+        return new Cell(replica.getUnfit().isEmpty() ? "yes" : "as a last resort", "yes", Tone.NONE);
     }
 
     /** How many different ones there are. */

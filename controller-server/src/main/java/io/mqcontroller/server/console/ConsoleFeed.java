@@ -64,6 +64,7 @@ final class ConsoleFeed {
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final List<EventHistory.Seen> events = new ArrayList<>();
     private final LagHistory lags = new LagHistory();
+    private final SendHistory sends = new SendHistory(MAX_SAMPLES);
     private final AtomicInteger waitingForState = new AtomicInteger();
     private final AtomicBoolean lookDue = new AtomicBoolean();
     private SortedMap<GroupKey, GroupRow> rows = new TreeMap<>();
@@ -166,7 +167,8 @@ final class ConsoleFeed {
                     GroupRow row = rows.get(key);
                     return GroupHistoryJson.of(
                             all.subList(Math.max(0, all.size() - MAX_EVENTS_OF_GROUP), all.size()),
-                            row == null ? new TreeMap<>() : lags.of(row));
+                            row == null ? new TreeMap<>() : lags.of(row),
+                            sends.of(key));
                 },
                 thread);
     }
@@ -254,6 +256,7 @@ final class ConsoleFeed {
             samples.removeFirst();
         }
         samples.addLast(sample);
+        sends.add(sources.view().get().agents().sends(), System.currentTimeMillis());
         // It also keeps idle connections busy, so that a page notices when its connection is gone.
         send("sample", ConsoleJson.text(json -> RowJson.write(json, sample)));
     }

@@ -36,6 +36,7 @@ final class ConsoleFiles {
             "js/headline.js",
             "js/history.js",
             "js/lags.js",
+            "js/sends.js",
             "js/language.js",
             "js/link.js",
             "js/losses.js",

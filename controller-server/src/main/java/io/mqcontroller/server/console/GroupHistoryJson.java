@@ -13,7 +13,10 @@ import java.util.SortedMap;
 final class GroupHistoryJson {
     private GroupHistoryJson() {}
 
-    static byte[] of(List<EventHistory.Seen> events, SortedMap<BrokerId, List<LagHistory.Point>> lags) {
+    static byte[] of(
+            List<EventHistory.Seen> events,
+            SortedMap<BrokerId, List<LagHistory.Point>> lags,
+            List<SendHistory.Rates> sends) {
         return ConsoleJson.bytes(json -> {
             json.writeStartObject();
             json.writeArrayFieldStart("events");
@@ -21,6 +24,9 @@ final class GroupHistoryJson {
                 RowJson.write(json, event);
             }
             json.writeEndArray();
+            if (!sends.isEmpty()) {
+                write(json, sends);
+            }
             json.writeArrayFieldStart("lags");
             for (Map.Entry<BrokerId, List<LagHistory.Point>> of : lags.entrySet()) {
                 write(json, of.getKey(), of.getValue());
@@ -28,6 +34,19 @@ final class GroupHistoryJson {
             json.writeEndArray();
             json.writeEndObject();
         });
+    }
+
+    /** A point is an array: time, acknowledged and failed sends per second. */
+    private static void write(JsonGenerator json, List<SendHistory.Rates> sends) throws IOException {
+        json.writeArrayFieldStart("sends");
+        for (SendHistory.Rates rates : sends) {
+            json.writeStartArray();
+            json.writeNumber(rates.atWallMs());
+            json.writeNumber(rates.acknowledged());
+            json.writeNumber(rates.failed());
+            json.writeEndArray();
+        }
+        json.writeEndArray();
     }
 
     private static void write(JsonGenerator json, BrokerId id, List<LagHistory.Point> points) throws IOException {

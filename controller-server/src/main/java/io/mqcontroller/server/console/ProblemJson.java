@@ -22,6 +22,7 @@ final class ProblemJson {
             .group("name", GroupProblem::getGroup)
             .rename("sinceWallMs", "since")
             .nullIfEmpty("master")
+            .absentIfEmpty("detail")
             .set("replicas", problem -> REPLICA.fields(problem.getReplicasList()))
             .set("runbook", problem -> problem.getRunbook().replaceFirst(".*(?=/runbooks/)", ""));
 

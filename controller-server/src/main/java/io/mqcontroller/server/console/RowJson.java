@@ -38,7 +38,7 @@ final class RowJson {
             .rename("brokerId", "replica")
             .rename("key", "configKey")
             .nullIfEmpty("masterBefore", "master", "replica")
-            .absentIfEmpty("cluster", "name", "leader", "detectionMs", "durationMs", "writesPausedMs")
+            .absentIfEmpty("cluster", "name", "leader", "detectionMs", "durationMs", "writesPausedMs", "failedSends")
             .absentUnless(Event::getDecidedHere, "inputs")
             .absentUnless(EventAnswers::isOperation, "what", "replica", "controller", "askedBy")
             .absentUnless(event -> !event.getKey().isEmpty(), "configKey", "valueBefore", "value")

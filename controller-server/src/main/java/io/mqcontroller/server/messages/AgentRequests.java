@@ -43,7 +43,9 @@ import io.mqcontroller.proto.controller.GroupsRequest;
 import io.mqcontroller.proto.controller.HeartbeatRequest;
 import io.mqcontroller.proto.controller.PauseElectionsRequest;
 import io.mqcontroller.proto.controller.RegisterRequest;
+import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
+import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
@@ -86,6 +88,7 @@ public final class AgentRequests {
         new StatusBounds()
                 .bound(AgentStatus.newBuilder()
                         .setZone("any")
+                        .setHealth(ReplicaHealth.newBuilder().setSends(SendCounts.getDefaultInstance()))
                         .addSlaves(SlaveStatus.getDefaultInstance())
                         .build());
     }

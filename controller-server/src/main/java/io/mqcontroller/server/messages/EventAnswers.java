@@ -66,7 +66,7 @@ public final class EventAnswers {
         event.before().syncStateSet().members().forEach(id -> message.addSyncStateSetBefore(id.value()));
         event.after().syncStateSet().members().forEach(id -> message.addSyncStateSet(id.value()));
         event.decision().ifPresent(decided -> {
-            message.setDecidedHere(true).addAllInputs(decided.inputs());
+            message.setDecidedHere(true).addAllInputs(decided.inputs()).setFailedSends(decided.failedSends());
             decided.durationMs().ifPresent(message::setDurationMs);
             decided.detectionMs().ifPresent(message::setDetectionMs);
             decided.writesPausedMs().ifPresent(message::setWritesPausedMs);
@@ -120,7 +120,8 @@ public final class EventAnswers {
                 event.getInputsList(),
                 ifSet(event.hasDurationMs(), event.getDurationMs()),
                 ifSet(event.hasDetectionMs(), event.getDetectionMs()),
-                ifSet(event.hasWritesPausedMs(), event.getWritesPausedMs()));
+                ifSet(event.hasWritesPausedMs(), event.getWritesPausedMs()),
+                event.getFailedSends());
         return new EventHistory.Seen(
                 new HistoryEvent(
                         HistoryEvent.Kind.valueOf(event.getKind().name()),

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.LogComparison;
+import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -22,12 +23,14 @@ final class StatusBounds {
     // Most of a status hardly ever changes, so it is bounded once instead of with each heartbeat.
     private AgentStatus lastSteady = AgentStatus.getDefaultInstance();
     private AgentStatus lastBounded = lastSteady;
+    private ReplicaHealth lastHealth = ReplicaHealth.getDefaultInstance();
 
     AgentStatus bound(AgentStatus status) {
         AgentStatus steady = status.toBuilder()
                 .clearLeaseRemainingMs()
                 .clearSlaves()
                 .clearLogComparison()
+                .clearHealth()
                 .build();
         if (!steady.equals(lastSteady)) {
             lastSteady = steady;
@@ -38,6 +41,12 @@ final class StatusBounds {
         status.getSlavesList().forEach(slave -> bounded.addSlaves((SlaveStatus) bound(slave)));
         if (status.hasLogComparison()) {
             bounded.setLogComparison((LogComparison) bound(status.getLogComparison()));
+        }
+        if (status.hasHealth()) {
+            if (!status.getHealth().equals(lastHealth)) {
+                lastHealth = (ReplicaHealth) bound(status.getHealth());
+            }
+            bounded.setHealth(lastHealth);
         }
         return bounded.build();
     }

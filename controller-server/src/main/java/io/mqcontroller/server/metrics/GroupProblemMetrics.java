@@ -49,6 +49,7 @@ public final class GroupProblemMetrics {
                 view,
                 now -> flapping(now.get()));
         new MessageLossMetrics(metrics, view);
+        new SendMetrics(metrics, view);
         metrics.beforeEachPage(this::refresh);
     }
 

@@ -172,6 +172,11 @@ public final class CoreHarness {
         public void writesResumed(GroupKey group, int masterEpoch, long pausedMs) {
             kept.writesResumed(group, masterEpoch, pausedMs);
         }
+
+        @Override
+        public void sendsFailed(GroupKey group, int masterEpoch, long sends) {
+            kept.sendsFailed(group, masterEpoch, sends);
+        }
     }
 
     /** Records the announcements to brokers and agents. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.api.GroupProblems;
+import io.mqcontroller.controller.api.GroupSends;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.ReplicaProblem;
 import io.mqcontroller.controller.api.SlaveLag;
@@ -18,6 +19,7 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
+import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
 import io.mqcontroller.raft.core.NodeId;
@@ -157,7 +159,9 @@ class AlarmRulesTest {
                 4_096,
                 List.of(slave),
                 List.of(new LogView(slave.group(), new BrokerId(2), 3, true)),
-                Optional.of(new AgentsView.Certificate(slave.group(), new BrokerId(2), 1)));
+                Optional.of(new AgentsView.Certificate(slave.group(), new BrokerId(2), 1)),
+                List.of(new GroupSends(
+                        slave.group(), SendCounts.newBuilder().setLate(3).build())));
         ControllerView view = new ControllerView(
                 ClusterMetadata.EMPTY
                         .replay(new MetadataRecord.GroupCreated(slave.group(), 1, 0, 0))

@@ -108,7 +108,8 @@ class GroupProblemMetricsTest {
                 0,
                 Optional.empty(),
                 hidden,
-                GroupProblem.Copies.ONE);
+                GroupProblem.Copies.ONE,
+                "");
     }
 
     private ControllerView view() {

@@ -186,7 +186,8 @@ class MetricsTest {
                         4_096,
                         List.of(slave(2, new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED))),
                         List.of(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        List.of()),
                 GroupProblems.NONE);
 
         String text = scrape();
@@ -240,7 +241,7 @@ class MetricsTest {
                 0,
                 0,
                 0,
-                new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty()),
+                new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty(), List.of()),
                 GroupProblems.NONE);
     }
 

@@ -1,0 +1,109 @@
+package io.mqcontroller.controller.decide;
+
+import io.mqcontroller.controller.decide.GroupAssessment.Finding;
+import io.mqcontroller.controller.state.BrokerGroup;
+import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Judges by what the agents measure whether a group's sends succeed, and which slaves would fail as master. */
+@NullMarked
+public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> facts) {
+    /** On equal disks a master waits up to twice as long, because a write may arrive during a sync. */
+    private static final int MUCH_SLOWER = 4;
+
+    /** Why the slave would fail as master. Only members count as witnesses: another replica may be partitioned itself. */
+    public Optional<String> whyUnready(BrokerId id) {
+        HealthFacts own = facts.apply(id);
+        if (group.isMaster(id)) {
+            return Optional.empty();
+        } else if (own.readOnly()) {
+            return Optional.of("the brokerPermission of replica " + id + " forbids writes");
+        } else if (own.slowDisk() && members().anyMatch(other -> isMuchFaster(other, id))) {
+            return Optional.of(slowDisk(id));
+        } else if (own.noRoute()
+                && members().map(facts).anyMatch(other -> !other.noRoute() && !other.equals(HealthFacts.UNKNOWN))) {
+            return failures(id, Optional.empty()).findFirst();
+        }
+        return members().flatMap(witness -> failures(witness, Optional.of(id))).findFirst();
+    }
+
+    /** Whether the first replica is known to sync its commit log much faster than the second. */
+    public boolean isMuchFaster(BrokerId id, BrokerId than) {
+        return facts.apply(id).syncWaitMs().orElse(Long.MAX_VALUE)
+                < facts.apply(than).syncWaitMs().orElse(0) / MUCH_SLOWER;
+    }
+
+    List<Finding> problems() {
+        List<Finding> found = new ArrayList<>();
+        replicas()
+                .filter(this::failsMostSends)
+                .findFirst()
+                .ifPresent(id -> found.add(new Finding(
+                        Reason.SENDS_FAIL, List.of(id), facts.apply(id).sends().lastFailure())));
+        group.master()
+                .filter(id -> facts.apply(id).noRoute())
+                .ifPresent(id -> found.add(new Finding(
+                        Reason.NO_ROUTE,
+                        List.of(id),
+                        failures(id, Optional.empty()).findFirst().orElse(""))));
+        List<BrokerId> reporting =
+                replicas().filter(id -> !warnings(id).isEmpty()).toList();
+        if (!reporting.isEmpty()) {
+            found.add(new Finding(
+                    Reason.CHECK_FAILED, reporting, warnings(reporting.get(0)).get(0)));
+        }
+        return found;
+    }
+
+    /** The failed checks of the replica's agent. */
+    private List<String> warnings(BrokerId id) {
+        HealthFacts own = facts.apply(id);
+        return Stream.concat(
+                        own.failedChecks().stream().map(check -> check.text(id)),
+                        own.slowDisk() ? Stream.of(slowDisk(id)) : Stream.empty())
+                .toList();
+    }
+
+    /** Why the replica cannot replicate, if that is the master's address. Its other reports are then only consequences. */
+    public Optional<String> whyMasterIsUnreachable(BrokerId id) {
+        return group.master()
+                .flatMap(master -> failures(id, Optional.of(master)).findFirst());
+    }
+
+    /** A slave rightly rejects a client that ignores the routes, so its failures must clearly outnumber the successes. */
+    private boolean failsMostSends(BrokerId id) {
+        HealthFacts.Sends own = facts.apply(id).sends();
+        return own.failing()
+                && (group.isMaster(id)
+                        || own.failed() / 2
+                                > replicas()
+                                        .map(other -> facts.apply(other).sends())
+                                        .filter(sends -> !sends.failing())
+                                        .mapToLong(HealthFacts.Sends::acknowledged)
+                                        .sum());
+    }
+
+    private Stream<String> failures(BrokerId witness, Optional<BrokerId> target) {
+        return facts.apply(witness).failedChecks().stream()
+                .filter(check -> check.replica().equals(target))
+                .map(check -> check.text(witness));
+    }
+
+    private static String slowDisk(BrokerId id) {
+        return "the commit log of replica " + id + " waits seconds for its syncs";
+    }
+
+    private Stream<BrokerId> members() {
+        return group.syncStateSet().members().stream();
+    }
+
+    private Stream<BrokerId> replicas() {
+        return group.replicas().keySet().stream();
+    }
+}

@@ -81,7 +81,7 @@ final class Campaign {
         }
         phase("works");
         long beginMs = System.currentTimeMillis();
-        Incidents incidents = Incidents.run(cluster, plan.incidents());
+        Incidents incidents = strike();
         story.addAll(incidents.story());
         struck.addAll(incidents.struck());
         violations.addAll(incidents.notUndone());
@@ -109,6 +109,21 @@ final class Campaign {
             InternalErrors.in(folder).forEach(error -> violations.add("an internal error in " + error));
         }
         phase("is checked");
+    }
+
+    /** Only the current agent counts sends, and the reference application uses only groups that have it. */
+    private Incidents strike() throws InterruptedException {
+        if (clients.application().isEmpty() || !cluster.controllers().kind().isOurs()) {
+            return Incidents.run(cluster, plan.incidents());
+        }
+        try (HealthWatch health = new HealthWatch(
+                () -> cluster.mqctl("group", "list", "-o", "json").output())) {
+            Incidents incidents = Incidents.run(cluster, plan.incidents());
+            health.unreportedOutage(clients.application().orElseThrow().sends())
+                    .ifPresent(fromMs ->
+                            violations.add("all groups were ok while most sends failed for 10 s from " + fromMs));
+            return incidents;
+        }
     }
 
     private void phase(String now) {

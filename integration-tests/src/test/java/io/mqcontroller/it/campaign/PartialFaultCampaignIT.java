@@ -1,10 +1,13 @@
 package io.mqcontroller.it.campaign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.EventRunner;
 import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ReferenceEvent;
 import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.delivery.DeliveryChecker;
 import io.mqcontroller.it.delivery.EventTable;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -71,8 +75,12 @@ class PartialFaultCampaignIT {
     private static void run(PartialFaultSite site, List<PartialFault> faults, SplittableRandom random, long seed)
             throws IOException {
         try (ReferenceApplication application =
-                site.cluster().startApplicationWithOwnTopicsOnly("shop", ShortTimers.CLIENTS)) {
+                        site.cluster().startApplicationWithOwnTopicsOnly("shop", ShortTimers.CLIENTS);
+                HealthWatch health = new HealthWatch(() -> site.cluster().mqctl("group", "list", "-o", "json"))) {
             EventRunner runner = new EventRunner(site.cluster(), application);
+            Broker master = site.cluster().servers().master();
+            assertTrue(health.wasOkIn(runner.run(ReferenceEvent.NO_FAULT)), "a healthy group is ok");
+            assertEquals(master, site.cluster().servers().master());
             for (PartialFault fault : faults) {
                 // A killed broker is not started again, so the event would not end.
                 runner.run(fault.name().toLowerCase(Locale.ROOT), () -> fault.happen(site, random));
@@ -81,6 +89,8 @@ class PartialFaultCampaignIT {
 
             Report.line("partial faults, seed " + seed + ":\n" + EventTable.of(checker.reports(runner.windows())));
             assertEquals(List.of(), checker.violations(Check.LOST, Check.REORDERED, Check.PHANTOM));
+            assertEquals(
+                    OptionalLong.empty(), health.unreportedOutage(application.sends()), "ok while most sends failed");
             assertEquals(List.of(), InternalErrors.in(site.cluster().servers().folder()));
         }
     }

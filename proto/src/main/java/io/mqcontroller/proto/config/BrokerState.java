@@ -61,7 +61,7 @@ public enum BrokerState {
     CONSUME_QUEUES(DERIVED, "consumequeue batchconsumequeue consumequeue_rocksdb", "AbstractLiteLifecycleManager"),
     /** Without these bitmaps, a filter is evaluated on the message. */
     FILTER_BITMAPS(DERIVED, "consumequeue_ext", ""),
-    /** Serves only queries by key. It is neither truncated nor checked. */
+    /** Serves only queries by key. It is not truncated, and is completed in the background after a crash. */
     KEY_INDEX(DERIVED, "index", ""),
     TIMER_LOG(DERIVED, "timerlog", ""),
     TIMER_WHEEL(DERIVED, "timerwheel", ""),

@@ -23,6 +23,9 @@ class BrokerMemoryIT {
     /** A master reads each connection for replication through one MiB of such memory. */
     private static final int DIRECT_MIB = 192;
 
+    /** Of the slave 2. A connection gets its buffer only after a handshake. */
+    private static final byte[] HANDSHAKE = {0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2};
+
     /** The JVM's own option heeds only the heap. Without the thread that reads it, a slave would never be served. */
     @Test
     void brokerEndsWhenAThreadDiesForWantOfIt() throws IOException {
@@ -38,7 +41,11 @@ class BrokerMemoryIT {
             cluster.heal();
             try {
                 while (slaves.size() < DIRECT_MIB) {
-                    slaves.add(new Socket(master.host().address(), master.port() + 1));
+                    Socket slave = new Socket(master.host().address(), master.port() + 1);
+                    slaves.add(slave);
+                    slave.setSoTimeout(30_000);
+                    slave.getOutputStream().write(HANDSHAKE);
+                    slave.getInputStream().readNBytes(1);
                 }
             } catch (SocketException ended) {
                 // Fewer were enough.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the messages that a store hides after it has lost all its queues. RocketMQ deletes them when it starts without its commit log,
- * and the next start indexes only the log's last files. Needs a paused dispatcher.
+ * and the next start indexes only the log's last files, or none. Needs a paused dispatcher.
  */
 @NullMarked
 record HiddenBacklog(DefaultMessageStore store, StoreQueues queues) {
@@ -30,7 +30,7 @@ record HiddenBacklog(DefaultMessageStore store, StoreQueues queues) {
                 .mapToLong(QueueState::firstPosition)
                 .filter(position -> position != QueueState.NO_POSITION)
                 .min()
-                .orElse(0);
+                .orElse(store.getReputFromOffset());
         if (!isLossEvident(indexedFrom, states)) {
             return Map.of();
         }
@@ -67,7 +67,10 @@ record HiddenBacklog(DefaultMessageStore store, StoreQueues queues) {
     /** A deletion without a record leaves messages without a queue too, but it ends anywhere, and the next queue begins at offset 0. */
     private boolean isLossEvident(long indexedFrom, Map<QueueId, QueueState> states) {
         LogRanges log = new LogRanges(store);
+        // A start that indexes no file leaves no queue, and the records of deletions begin with it.
         return indexedFrom % log.fileSize() == 0
+                || states.values().stream().allMatch(state -> state.end() == 0)
+                || indexedFrom == queues.deletions().completeFrom()
                 || LongStream.iterate(log.begin(), file -> file < indexedFrom, file -> file + log.fileSize())
                         .mapToObj(new LogMessages(store)::at)
                         .flatMap(Optional::stream)

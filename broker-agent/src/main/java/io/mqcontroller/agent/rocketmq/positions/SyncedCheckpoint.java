@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import java.util.function.Consumer;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.jspecify.annotations.NullMarked;
@@ -12,6 +13,7 @@ final class SyncedCheckpoint extends TimerCheckpoint {
     private final TimerCheckpoint file;
     private final ProgressSync sync;
     private volatile @Nullable Thread ignored;
+    private volatile Consumer<TimerCheckpoint> limit = snapshot -> {};
     private boolean closed;
 
     private SyncedCheckpoint(TimerCheckpoint file, ProgressSync sync) {
@@ -32,13 +34,29 @@ final class SyncedCheckpoint extends TimerCheckpoint {
         ignored = thread;
     }
 
+    /** @param limit moves a snapshot back before it is stored */
+    void limitBy(Consumer<TimerCheckpoint> limit) {
+        this.limit = limit;
+    }
+
+    /** RocketMQ's recovery overwrites the value in memory with the end that it has found. */
+    long storedTimerLogEnd() {
+        return file.getLastTimerLogFlushPos();
+    }
+
+    private TimerCheckpoint snapshot() {
+        TimerCheckpoint snapshot = new TimerCheckpoint();
+        copy(this, snapshot);
+        limit.accept(snapshot);
+        return snapshot;
+    }
+
     @Override
     public void flush() {
         if (Thread.currentThread().equals(ignored)) {
             return;
         }
-        TimerCheckpoint snapshot = new TimerCheckpoint();
-        copy(this, snapshot);
+        TimerCheckpoint snapshot = snapshot();
         if (sync.awaitLog()) {
             write(snapshot);
         }
@@ -53,8 +71,7 @@ final class SyncedCheckpoint extends TimerCheckpoint {
 
     @Override
     public void shutdown() {
-        TimerCheckpoint snapshot = new TimerCheckpoint();
-        copy(this, snapshot);
+        TimerCheckpoint snapshot = snapshot();
         close(sync.awaitLog() ? snapshot : file);
     }
 

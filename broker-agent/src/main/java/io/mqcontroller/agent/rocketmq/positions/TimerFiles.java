@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.rocketmq.common.message.MessageConst;
-import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.logfile.MappedFile;
@@ -38,13 +37,31 @@ final class TimerFiles {
      * @param previous the offset of the entry before it in its chain; negative if it is the first
      * @param logOffset where its message is in the commit log
      */
-    record Entry(long offset, long previous, int flags, long dueMs, long logOffset, int messageBytes) {}
+    record Entry(long offset, long previous, int flags, long dueMs, long logOffset, int messageBytes, int topicHash) {
+        boolean rolls() {
+            return (flags & TimerMessageStore.MAGIC_ROLL) != 0;
+        }
+    }
 
     TimerFiles(TimerMessageStore timer) {
         this.timer = timer;
         log = timer.getTimerLog();
         files = log.getMappedFileQueue();
         wheel = timer.getTimerWheel();
+    }
+
+    static String topicOf(TimerRequest message) {
+        return message.getMsg().getProperties().getOrDefault(MessageConst.PROPERTY_REAL_TOPIC, "");
+    }
+
+    static boolean recalls(TimerRequest message) {
+        return message.getMsg().getProperty(TimerMessageStore.TIMER_DELETE_UNIQUE_KEY) != null;
+    }
+
+    static int flagsOf(TimerRequest message, long slotMs) {
+        return TimerMessageStore.MAGIC_DEFAULT
+                | (slotMs == message.getDelayTime() ? 0 : TimerMessageStore.MAGIC_ROLL)
+                | (recalls(message) ? TimerMessageStore.MAGIC_DELETE : 0);
     }
 
     long begin() {
@@ -101,7 +118,8 @@ final class TimerFiles {
                     words[at + 3],
                     longAt(words, at + 4) + words[at + 6],
                     longAt(words, at + 7),
-                    words[at + 9]));
+                    words[at + 9],
+                    words[at + 10]));
         }
         return entries;
     }
@@ -116,12 +134,9 @@ final class TimerFiles {
     }
 
     /** Appends an entry as RocketMQ does, but for a given slot. Only the thread that schedules may call this. */
-    void schedule(TimerRequest message, long baseMs, long slotMs) {
-        MessageExt stored = message.getMsg();
-        boolean recalls = stored.getProperty(TimerMessageStore.TIMER_DELETE_UNIQUE_KEY) != null;
-        int flags = TimerMessageStore.MAGIC_DEFAULT
-                | (slotMs == message.getDelayTime() ? 0 : TimerMessageStore.MAGIC_ROLL)
-                | (recalls ? TimerMessageStore.MAGIC_DELETE : 0);
+    Entry schedule(TimerRequest message, long baseMs, long slotMs) {
+        int flags = flagsOf(message, slotMs);
+        int topicHash = timer.hashTopicForMetrics(topicOf(message));
         long previous = wheel.getSlot(slotMs).lastPos;
         long offset = log.append(ByteBuffer.allocate(TimerLog.UNIT_SIZE)
                 .putInt(TimerLog.UNIT_SIZE)
@@ -131,29 +146,31 @@ final class TimerFiles {
                 .putInt(Math.toIntExact(slotMs - baseMs))
                 .putLong(message.getOffsetPy())
                 .putInt(message.getSizePy())
-                .putInt(timer.hashTopicForMetrics(stored.getProperty(MessageConst.PROPERTY_REAL_TOPIC)))
+                .putInt(topicHash)
                 .array());
         if (offset < 0) {
             throw new IllegalStateException("the timer log cannot be written; store.log has the cause");
         }
-        put(linked(
-                wheel.getSlot(slotMs),
-                new Entry(offset, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy())));
-        timer.addMetric(stored, recalls ? -1 : 1);
+        Entry entry = new Entry(offset, previous, flags, slotMs, message.getOffsetPy(), message.getSizePy(), topicHash);
+        put(linked(wheel.getSlot(slotMs), entry));
+        timer.addMetric(message.getMsg(), weightOf(entry));
+        return entry;
     }
 
-    /** The entries of these slots at which a message is rolled. The end is exclusive. */
-    List<Entry> rollsBetween(long fromMs, long untilMs) {
+    /** The entries of this slot at which a message is rolled. */
+    List<Entry> rollsAt(long slotMs) {
         List<Entry> rolls = new ArrayList<>();
-        for (long slotMs = fromMs; slotMs < untilMs; slotMs += wheel.precisionMs) {
-            Optional<Entry> entry = read(wheel.getSlot(slotMs).lastPos);
-            for (; entry.isPresent(); entry = read(entry.get().previous())) {
-                if (timer.needRoll(entry.get().flags())) {
-                    rolls.add(entry.get());
-                }
-            }
+        long newest = wheel.getSlot(slotMs).lastPos;
+        for (Optional<Entry> entry = newest < 0 ? Optional.empty() : read(newest);
+                entry.isPresent();
+                entry = previousOf(entry.get())) {
+            entry.filter(Entry::rolls).ifPresent(rolls::add);
         }
         return rolls;
+    }
+
+    private Optional<Entry> previousOf(Entry entry) {
+        return entry.previous() < entry.offset() ? read(entry.previous()) : Optional.empty();
     }
 
     /** The slot with this entry as its newest. */
@@ -175,7 +192,7 @@ final class TimerFiles {
         }
     }
 
-    private int weightOf(Entry entry) {
+    int weightOf(Entry entry) {
         return timer.needDelete(entry.flags()) ? -1 : 1;
     }
 

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
 import java.util.List;
+import java.util.Optional;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.timer.TimerLog;
@@ -9,8 +10,9 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
 
 /**
- * Compares the timer log with the timer's queue, truncates it where they diverge, and builds the wheel from the rest. They diverge at a
- * pending message that has no entry, a second entry or a wrong one. Delivered messages need no entry.
+ * Compares the timer log with the timer's queue, truncates it where they diverge, and builds the wheel and the metrics from the rest.
+ * They diverge at a pending message that has no entry, a second entry or a wrong one. Delivered messages need no entry. An entry that was
+ * not known to be synced stays only if all its fields were compared with its message.
  */
 final class TimerRecovery {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -21,13 +23,16 @@ final class TimerRecovery {
     private final TimerMessageStore timer;
     private final TimerQueue queue;
     private final TimerFiles files;
-    private final TimerSlots slots;
+    private final MissedRolls rolls;
     private final long queueEnd;
     private final long lastLogOffset;
     private final long expiredBefore;
     private final long deliveredBeforeMs;
 
     private final WheelDraft wheel;
+    private final MetricsDraft metrics;
+    private final long masterPosition;
+    private final long trustedUntil;
     private final long verifiedFrom;
     private long position;
 
@@ -36,11 +41,14 @@ final class TimerRecovery {
 
     private long blockPosition;
 
-    TimerRecovery(TimerMessageStore timer, TimerQueue queue, TimerFiles files) {
+    TimerRecovery(TimerMessageStore timer, TimerQueue queue, TimerFiles files, MissedRolls rolls, long trustedUntil) {
         this.timer = timer;
         this.queue = queue;
         this.files = files;
-        slots = TimerSlots.of(timer);
+        this.rolls = rolls;
+        this.trustedUntil = trustedUntil;
+        metrics = new MetricsDraft(timer, queue);
+        masterPosition = timer.getTimerCheckpoint().getMasterTimerQueueOffset();
         wheel = new WheelDraft(files, timer.getTimerWheel());
         verifiedFrom = files.end() - VERIFIED_TAIL_BYTES;
         position = queue.begin();
@@ -54,6 +62,7 @@ final class TimerRecovery {
     long run() {
         long end = linkAccepted();
         wheel.replaceWheel();
+        metrics.replaceMetrics();
         if (end < files.end()) {
             LOG.warn(
                     "agent: the timer log diverges from its queue at position {}, and is rebuilt from there", position);
@@ -89,6 +98,10 @@ final class TimerRecovery {
         if (entry.logOffset() < expiredBefore) {
             return entry.messageBytes() > 0;
         }
+        boolean verified = entry.offset() >= verifiedFrom;
+        if (!verified && entry.offset() >= trustedUntil) {
+            return false;
+        }
         boolean pending = entry.dueMs() >= deliveredBeforeMs;
         if (entry.logOffset() > lastLogOffset
                 || !skipDelivered(entry.logOffset())
@@ -96,13 +109,19 @@ final class TimerRecovery {
             return false;
         }
         if (logOffsetAtPosition() != entry.logOffset()) {
-            return !pending;
+            return !pending && !verified;
         }
-        if (entry.offset() >= verifiedFrom
-                && queue.read(position)
-                        .filter(message -> describes(entry, message))
-                        .isEmpty()) {
-            return false;
+        if (verified) {
+            Optional<TimerRequest> message = queue.read(position).filter(stored -> describes(entry, stored));
+            if (message.isEmpty()) {
+                return false;
+            }
+            rolls.onMessage(message.get());
+            rolls.onEntry(entry, message.get());
+        }
+        // The entries beyond the checkpoint are removed, and counted when they are scheduled again.
+        if (pending && position < masterPosition) {
+            metrics.add(entry, files.weightOf(entry));
         }
         position++;
         return true;
@@ -112,7 +131,7 @@ final class TimerRecovery {
     private boolean skipDelivered(long untilLogOffset) {
         while (position < queueEnd && logOffsetAtPosition() < untilLogOffset) {
             if (queue.read(position)
-                    .filter(message -> slots.slotOf(message) >= deliveredBeforeMs)
+                    .filter(message -> message.getDelayTime() >= deliveredBeforeMs)
                     .isPresent()) {
                 return false;
             }
@@ -124,6 +143,8 @@ final class TimerRecovery {
     /** A message that is due in the far future has an earlier entry, at which the master stores it again. */
     private boolean describes(Entry entry, TimerRequest message) {
         return entry.messageBytes() == message.getSizePy()
-                && (timer.needRoll(entry.flags()) || entry.dueMs() == message.getDelayTime());
+                && entry.dueMs() <= message.getDelayTime()
+                && entry.flags() == TimerFiles.flagsOf(message, entry.dueMs())
+                && entry.topicHash() == timer.hashTopicForMetrics(TimerFiles.topicOf(message));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -33,10 +34,10 @@ public final class TimerScheduler {
     private final TimerQueue queue;
     private final TimerFiles files;
     private final TimerSlots slots;
-    private final RecentRolls recentRolls = new RecentRolls();
+    private final MissedRolls missedRolls;
 
-    /** The entries whose slots have passed, although no copy of their message was seen. */
-    private final Queue<Entry> missedRolls = new ConcurrentLinkedQueue<>();
+    /** The missed rolls that this master has yet to make up for. */
+    private final Queue<Entry> rollsToMake = new ConcurrentLinkedQueue<>();
 
     private final Reader reader;
     private final Writer writer;
@@ -70,6 +71,7 @@ public final class TimerScheduler {
         queue = new TimerQueue(timer.getMessageStore());
         files = new TimerFiles(timer);
         slots = TimerSlots.of(timer);
+        missedRolls = new MissedRolls(queue, files, slots);
         reader = new Reader(timer);
         writer = new Writer(timer);
     }
@@ -79,7 +81,12 @@ public final class TimerScheduler {
         TimerScheduler scheduler = new TimerScheduler(timer);
         timer.setEnqueueGetService(scheduler.reader);
         timer.setEnqueuePutService(scheduler.writer);
-        scheduler.recover();
+        if (scheduler.checkpoint instanceof SyncedCheckpoint synced) {
+            scheduler.recover(synced.storedTimerLogEnd());
+            synced.limitBy(scheduler::keepMissedRolls);
+        } else {
+            scheduler.recover(Long.MAX_VALUE);
+        }
         return scheduler;
     }
 
@@ -100,12 +107,12 @@ public final class TimerScheduler {
     /** Returns whether the delivery has begun. */
     private boolean leadIfCaughtUp() {
         synchronized (role) {
-            if (!promoted || timer.getQueueOffset() != target()) {
+            long readMs = checkpoint.getLastReadTimeMs();
+            if (!promoted || timer.getQueueOffset() != target() || missedRolls.checkedUntilMs() < slots.floor(readMs)) {
                 return false;
             }
-            long readMs = checkpoint.getLastReadTimeMs();
-            missedRolls.clear();
-            missedRolls.addAll(files.rollsBetween(readMs - slots.slackMs(), readMs));
+            rollsToMake.clear();
+            rollsToMake.addAll(missedRolls.at(readMs));
             startDelivery(timer);
             promoted = false;
             pipelined = true;
@@ -130,6 +137,7 @@ public final class TimerScheduler {
             if (leading) {
                 stopDelivery(timer);
                 lastOwnCheckpoint = checkpoint.getMasterTimerQueueOffset();
+                missedRolls.continueAt(settledUntilMs());
                 leading = false;
             }
         }
@@ -159,12 +167,12 @@ public final class TimerScheduler {
                 : Optional.empty();
     }
 
-    /** Returns whether it has scheduled anything. */
+    /** Returns whether it may have more to do. */
     private boolean moveToMaster() {
         leavePipeline();
         long last = timer.getQueueOffset() - 1;
         if (queue.begin() < knownBegin || (last >= queue.begin() && queue.logOffsetAt(last) != knownLogOffset)) {
-            recover();
+            recover(missedRolls.firstBefore(Long.MAX_VALUE).map(Entry::offset).orElse(Long.MAX_VALUE));
         }
         long target = target();
         if (target < timer.getQueueOffset()) {
@@ -173,13 +181,31 @@ public final class TimerScheduler {
         ServiceInternals.advanceWriteTime(timer, System.currentTimeMillis());
         long from = Math.max(timer.getQueueOffset(), queue.begin());
         moveTo(from);
+        long readMs = checkpoint.getLastReadTimeMs();
+        missedRolls.onReadTime(readMs);
         for (long position = from; position < target && position - from < BATCH; position++) {
-            queue.read(position)
-                    .filter(message -> slots.slotOf(message) > files.horizonMs())
-                    .ifPresent(writer::schedule);
+            Optional<TimerRequest> message = queue.read(position);
+            // In the master's order, so that a backlog leaves few rolls and copies waiting for each other.
+            if (message.isPresent() && !missedRolls.checkUntil(Math.min(readMs, message.get().getMsg().getStoreTimestamp()))) {
+                return true;
+            }
+            message.filter(stored -> slots.slotOf(stored) > files.horizonMs()).ifPresent(writer::schedule);
             moveTo(position + 1);
         }
-        return from < target;
+        return from < target || !missedRolls.checkUntil(readMs);
+    }
+
+    /** Each entry with an earlier slot is delivered, rolled, or known to {@link MissedRolls}. */
+    private long settledUntilMs() {
+        long readMs = checkpoint.getLastReadTimeMs();
+        return leading && rollsToMake.isEmpty() ? readMs : Math.min(readMs, missedRolls.checkedUntilMs());
+    }
+
+    /** Makes the next start find the missed rolls. It checks the last slots again, and reads all messages whose entries are not synced. */
+    private void keepMissedRolls(TimerCheckpoint stored) {
+        stored.setLastReadTimeMs(Math.min(stored.getLastReadTimeMs(), settledUntilMs()));
+        missedRolls.firstBefore(stored.getLastReadTimeMs() - slots.slackMs())
+                .ifPresent(entry -> stored.setLastTimerLogFlushPos(Math.min(stored.getLastTimerLogFlushPos(), entry.offset())));
     }
 
     private long target() {
@@ -200,12 +226,21 @@ public final class TimerScheduler {
         }
     }
 
-    private void recover() {
-        moveTo(new TimerRecovery(timer, queue, files).run());
+    private void recover(long trustedUntil) {
+        long readMs = checkpoint.getLastReadTimeMs();
+        missedRolls.forgetAfter(TimerQueue.NO_ENTRY);
+        missedRolls.continueAt(readMs - slots.slackMs());
+        moveTo(new TimerRecovery(timer, queue, files, missedRolls, trustedUntil).run());
+        // Before the next checkpoint, which would otherwise move back by these slots.
+        for (long slotMs = missedRolls.checkedUntilMs(); slotMs <= readMs; slotMs += slots.precisionMs()) {
+            missedRolls.checkUntil(slotMs);
+        }
     }
 
     private void rewind(long position) {
-        files.unscheduleAfter(queue.logOffsetAt(position - 1));
+        long last = queue.logOffsetAt(position - 1);
+        files.unscheduleAfter(last);
+        missedRolls.forgetAfter(last);
         moveTo(position);
     }
 
@@ -281,13 +316,20 @@ public final class TimerScheduler {
         }
 
         private void rollMissed() throws Exception {
-            for (Entry entry = missedRolls.peek(); entry != null && leading; entry = missedRolls.peek()) {
+            if (rollsToMake.isEmpty()) {
+                return;
+            }
+            // The last master may have stored copies that it had not scheduled yet.
+            LongStream.range(timer.getCommitQueueOffset(), queue.end())
+                    .takeWhile(position -> leading)
+                    .forEach(position -> queue.read(position).ifPresent(missedRolls::onMessage));
+            for (Entry entry = rollsToMake.peek(); entry != null && leading; entry = rollsToMake.peek()) {
                 Optional<TimerRequest> message = queue.readAt(entry.logOffset(), entry.messageBytes());
-                if (message.isPresent() && !recentRolls.hasCopyOf(message.get())) {
+                if (message.isPresent() && missedRolls.lacksCopyOf(message.get())) {
                     roll(message.get());
                     timer.addMetric(message.get().getMsg(), -1);
                 }
-                missedRolls.remove();
+                rollsToMake.remove();
             }
         }
 
@@ -301,7 +343,7 @@ public final class TimerScheduler {
 
         @Override
         protected void putMessageToTimerWheel(TimerRequest message) {
-            recentRolls.onScheduled(message, timer.getCurrReadTimeMs() - 2 * slots.slackMs());
+            missedRolls.onMessage(message);
             long writeMs = ServiceInternals.writeTimeMs(timer);
             long slotMs = slots.slotOf(message);
             boolean near = slotMs == message.getDelayTime() && slotMs - writeMs < slots.windowMs();
@@ -315,7 +357,7 @@ public final class TimerScheduler {
                 if (leading && slotMs < writeMs) {
                     roll(message);
                 } else {
-                    files.schedule(message, slots.baseOf(message), slotMs);
+                    missedRolls.onEntry(files.schedule(message, slots.baseOf(message), slotMs), message);
                 }
                 scheduled = true;
             } catch (Exception e) {
@@ -329,6 +371,10 @@ public final class TimerScheduler {
             putMessageToTimerWheel(message);
             if (!message.isSucc()) {
                 throw new IllegalStateException("the timer log cannot be written; store.log has the cause");
+            }
+            // No delivery will take a passed entry out of the count.
+            if (slots.slotOf(message) < checkpoint.getLastReadTimeMs()) {
+                timer.addMetric(message.getMsg(), TimerFiles.recalls(message) ? 1 : -1);
             }
         }
     }

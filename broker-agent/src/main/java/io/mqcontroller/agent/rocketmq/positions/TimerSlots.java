@@ -49,7 +49,7 @@ record TimerSlots(long windowMs, long precisionMs) {
         return baseMs + (delayMs < windowMs + floor(windowMs / 3) - slackMs() ? floor(windowMs / 2) : windowMs);
     }
 
-    private long floor(long timeMs) {
+    long floor(long timeMs) {
         return timeMs - timeMs % precisionMs;
     }
 }

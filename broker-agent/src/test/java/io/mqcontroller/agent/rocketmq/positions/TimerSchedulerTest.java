@@ -11,6 +11,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays the master of a real timer by setting its checkpoint. That master's clock lags, so a promotion delivers without a wait. */
 @Tag("stores")
@@ -257,6 +259,95 @@ class TimerSchedulerTest extends StoreScenario {
         assertEquals(4, new TimerQueue(store).end());
     }
 
+    enum Past {
+        FOLLOWED,
+        REBUILT,
+        RESTARTED,
+        RESTARTED_MUCH_LATER,
+        COPY_TRUNCATED
+    }
+
+    /** The master has scheduled with a wider window. */
+    @ParameterizedTest
+    @EnumSource
+    void aNarrowerWindowLosesNoMessage(Past past) throws IOException {
+        useWindowOfAMinute();
+        long readMs = sendBeyondTheWindow("not rolled", 0) + 100_000;
+        sendBeyondTheWindow("rolled", 0);
+        sendBeyondTheWindow("rolled", 1);
+        if (past == Past.RESTARTED_MUCH_LATER) {
+            stopTimer();
+            store.getMessageStoreConfig().setMappedFileSizeTimerLog(1 << 20);
+            startTimer();
+            send("delivered", 10_001, 0);
+        }
+        TimerQueue queue = new TimerQueue(store);
+        long end = queue.end();
+        if (past != Past.REBUILT) {
+            followMasterTo(end);
+        }
+        followMasterTo(end, readMs);
+        if (past == Past.COPY_TRUNCATED) {
+            long logEnd = store.getMaxPhyOffset();
+            sendBeyondTheWindow("not rolled", 1);
+            followMasterTo(end + 1, readMs);
+            truncate(logEnd);
+        } else if (past == Past.RESTARTED || past == Past.RESTARTED_MUCH_LATER) {
+            timer.getTimerLog().getMappedFileQueue().flush(0);
+            within("the read time is stored").until(() -> {
+                timer.getTimerCheckpoint().flush();
+                return ByteBuffer.wrap(Files.readAllBytes(folder.resolve("timercheck")))
+                                .getLong()
+                        == readMs;
+            });
+            stopTimer();
+            startTimer();
+        }
+
+        scheduler.lead();
+
+        within("the copy is scheduled").until(() -> timer.getCommitQueueOffset() > end);
+        assertEquals("not rolled", queue.read(end).orElseThrow().getMsg().getProperty("UNIQ_KEY"));
+        assertEquals(end + 1, queue.end());
+    }
+
+    /** A page can end after any word of an entry. */
+    @ParameterizedTest
+    @ValueSource(ints = {16, 28, 40})
+    void aTornEntryIsDerivedAgainWithEveryField(int keptBytes) throws IOException {
+        send("a", 3, 10);
+        followMasterTo(3);
+        List<TimerFiles.Entry> intact = new TimerFiles(timer).from(0);
+        stopTimer();
+        try (RandomAccessFile file =
+                new RandomAccessFile(folder.resolve(logFile(0)).toFile(), "rw")) {
+            file.seek(2L * TimerLog.UNIT_SIZE + keptBytes);
+            file.write(new byte[TimerLog.UNIT_SIZE]);
+        }
+
+        startTimer();
+        followMasterTo(3);
+
+        assertEquals(intact, new TimerFiles(timer).from(0));
+        assertEquals(3, timer.getTimerMetrics().getTimingCount("t"));
+    }
+
+    @Test
+    void theMetricsAreCountedAgainAtStartup() throws IOException {
+        send("delivered", 4, -10);
+        send("pending", 5, 10);
+        followMasterTo(9);
+        stopTimer();
+        timer.getTimerMetrics().getTopicPair("t").getCount().set(77);
+        timer.getTimerMetrics().getTopicPair("other").getCount().set(1);
+        timer.getTimerMetrics().persist();
+
+        startTimer();
+
+        assertEquals(5, timer.getTimerMetrics().getTimingCount("t"));
+        assertEquals(0, timer.getTimerMetrics().getTimingCount("other"));
+    }
+
     private void useWindowOfAMinute() throws IOException {
         stopTimer();
         store.getMessageStoreConfig().setTimerRollWindowSlot(60);
@@ -285,6 +376,7 @@ class TimerSchedulerTest extends StoreScenario {
                 new TimerCheckpoint(folder.resolve("timercheck").toString()),
                 new TimerMetrics(folder.resolve("timermetrics").toString()),
                 null);
+        SyncedCheckpoint.addTo(timer, new ProgressSync(store));
         assertTrue(timer.load());
     }
 
@@ -317,14 +409,22 @@ class TimerSchedulerTest extends StoreScenario {
     }
 
     private void setMasterCheckpoint(long position) {
+        setMasterCheckpoint(position, masterTimeMs);
+    }
+
+    private void setMasterCheckpoint(long position, long readMs) {
         timer.getTimerCheckpoint().setMasterTimerQueueOffset(position);
-        timer.getTimerCheckpoint().setLastReadTimeMs(masterTimeMs);
+        timer.getTimerCheckpoint().setLastReadTimeMs(readMs);
         timer.syncLastReadTimeMs();
     }
 
     private void followMasterTo(long position) {
+        followMasterTo(position, masterTimeMs);
+    }
+
+    private void followMasterTo(long position, long readMs) {
         within("the timer is at " + position).until(() -> {
-            setMasterCheckpoint(position);
+            setMasterCheckpoint(position, readMs);
             return timer.getCommitQueueOffset() == position;
         });
     }

@@ -290,7 +290,9 @@ public final class CompatibilityTable {
                             "init connectMaster changeCurrentState run shutdown wakeup waitForRunning"),
                     overrides(ROCKETMQ + "store/ha/autoswitch/EpochFileCache", "appendEntry"),
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
-                    overrides(ROCKETMQ + STORE_CONFIG, "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently"),
+                    overrides(
+                            ROCKETMQ + STORE_CONFIG,
+                            "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"),
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),

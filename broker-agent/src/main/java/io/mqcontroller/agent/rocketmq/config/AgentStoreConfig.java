@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.config;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /**
@@ -10,6 +12,35 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
  */
 public final class AgentStoreConfig extends MessageStoreConfig {
     private volatile boolean weakerRuleAllowed;
+
+    /** RocketMQ lists every field as a key, unless its name begins with "this". */
+    private volatile IntUnaryOperator thisRetention = IntUnaryOperator.identity();
+
+    /** The effective hours, which may take disk reads to find. */
+    @Override
+    public int getFileReservedTime() {
+        return thisRetention.applyAsInt(configuredRetentionHours());
+    }
+
+    int configuredRetentionHours() {
+        return super.getFileReservedTime();
+    }
+
+    /** @param effectiveHours takes the configured ones */
+    public void extendRetentionBy(IntUnaryOperator effectiveHours) {
+        thisRetention = effectiveHours;
+    }
+
+    /** Warns that the log may need more disk space than its retention suggests. */
+    Optional<String> shortRetention() {
+        long waitHours = TimeUnit.MILLISECONDS.toHours(
+                Math.min(getTimerMaxDelaySec() * 1_000L, (long) getTimerRollWindowSlot() * getTimerPrecisionMs()));
+        return isTimerWheelEnable() && configuredRetentionHours() < waitHours
+                ? Optional.of("fileReservedTime is " + configuredRetentionHours()
+                        + " h, but pending timed messages keep the commit log for up to " + waitHours
+                        + " h; size the disk for that, or lower timerMaxDelaySec")
+                : Optional.empty();
+    }
 
     @Override
     public boolean isAllAckInSyncStateSet() {

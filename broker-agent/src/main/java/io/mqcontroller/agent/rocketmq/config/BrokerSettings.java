@@ -92,6 +92,7 @@ public record BrokerSettings(
         Properties defaults = DataPathDefaults.beside(properties, RocketMqRelease.running(), usesTls(client));
         parts.forEach(part -> MixAll.properties2Object(defaults, part));
         BrokerPathConfigHelper.setBrokerConfigPath(file.toString());
+        store.shortRetention().ifPresent(notices::add);
         store.overruled().ifPresent(notices::add);
         notices.addAll(CredentialsCheck.warnings(properties));
         notices.addAll(UncopiedProgress.warnings(parts));
@@ -193,7 +194,7 @@ public record BrokerSettings(
                 store.getMinInSyncReplicas(),
                 store.getInSyncReplicas(),
                 store.isCleanFileForciblyEnable(),
-                store.getFileReservedTime(),
+                store.configuredRetentionHours(),
                 agent.get(AgentKeys.RESEND_TRUNCATED),
                 checksClients(),
                 durabilityWarnings,

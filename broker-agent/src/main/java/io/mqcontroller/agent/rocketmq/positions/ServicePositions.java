@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,10 @@ public final class ServicePositions implements ReplicatedState {
                 MixAll.object2Properties(store.getMessageStoreConfig()).getProperty("timerRocksDBEnable"))) {
             scheduler = timer.map(TimerScheduler::addTo);
         }
+        RetentionHold hold = new RetentionHold(store, broker.getScheduleMessageService(), () -> scheduler
+                .map(TimerScheduler::neededFrom)
+                .orElse(Long.MAX_VALUE));
+        ((AgentStoreConfig) store.getMessageStoreConfig()).extendRetentionBy(hold::effectiveHours);
     }
 
     /** A slave also truncates after each start, if only at the end of its log. */

@@ -1,7 +1,9 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
+import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,6 +26,7 @@ import org.apache.rocketmq.store.timer.TimerRequest;
 public final class TimerScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long IDLE_MS = 100;
+    private static final long NEEDED_FROM_PERIOD_MS = 250;
     private static final int BATCH = 256;
 
     /** A new master delivers no timed message until it has scheduled its backlog. */
@@ -35,6 +38,7 @@ public final class TimerScheduler {
     private final TimerFiles files;
     private final TimerSlots slots;
     private final MissedRolls missedRolls;
+    private final PendingCursor pending;
 
     /** The missed rolls that this master has yet to make up for. */
     private final Queue<Entry> rollsToMake = new ConcurrentLinkedQueue<>();
@@ -65,6 +69,9 @@ public final class TimerScheduler {
 
     private long knownLogOffset;
 
+    private volatile long neededFrom;
+    private long neededFromNanos = System.nanoTime();
+
     private TimerScheduler(TimerMessageStore timer) {
         this.timer = timer;
         checkpoint = timer.getTimerCheckpoint();
@@ -72,6 +79,7 @@ public final class TimerScheduler {
         files = new TimerFiles(timer);
         slots = TimerSlots.of(timer);
         missedRolls = new MissedRolls(queue, files, slots);
+        pending = new PendingCursor(files);
         reader = new Reader(timer);
         writer = new Writer(timer);
     }
@@ -161,6 +169,27 @@ public final class TimerScheduler {
         });
     }
 
+    /** No pending message lies before this offset of the commit log. Does not block. */
+    long neededFrom() {
+        return neededFrom;
+    }
+
+    /** Reads the stages in the order in which a message passes them, so that it misses none that moves on meanwhile. */
+    private void findNeededFrom() {
+        long dispatched = StoreInternals.innermost(queue.store()).getReputFromOffset();
+        long unscheduled = queue.logOffsetAt(Math.max(queue.begin(), timer.getCommitQueueOffset()));
+        // The slack leaves time to sync and to replicate a copy before its original is deleted.
+        long passedMs =
+                Math.max(settledUntilMs() - slots.slackMs(), System.currentTimeMillis() - RetentionHold.MAX_OVERDUE_MS);
+        missedRolls.onReadTime(settledUntilMs());
+        long scheduled = pending.moveTo(passedMs);
+        long missed =
+                missedRolls.firstBefore(Long.MAX_VALUE).map(Entry::logOffset).orElse(Long.MAX_VALUE);
+        neededFrom =
+                Math.min(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, Math.min(scheduled, missed));
+        neededFromNanos = System.nanoTime();
+    }
+
     Optional<String> problem() {
         return !leading && checkpoint.getMasterTimerQueueOffset() - timer.getQueueOffset() > MAX_BACKLOG
                 ? Optional.of("it is still scheduling the master's timed messages")
@@ -186,7 +215,9 @@ public final class TimerScheduler {
         for (long position = from; position < target && position - from < BATCH; position++) {
             Optional<TimerRequest> message = queue.read(position);
             // In the master's order, so that a backlog leaves few rolls and copies waiting for each other.
-            if (message.isPresent() && !missedRolls.checkUntil(Math.min(readMs, message.get().getMsg().getStoreTimestamp()))) {
+            if (message.isPresent()
+                    && !missedRolls.checkUntil(
+                            Math.min(readMs, message.get().getMsg().getStoreTimestamp()))) {
                 return true;
             }
             message.filter(stored -> slots.slotOf(stored) > files.horizonMs()).ifPresent(writer::schedule);
@@ -204,8 +235,10 @@ public final class TimerScheduler {
     /** Makes the next start find the missed rolls. It checks the last slots again, and reads all messages whose entries are not synced. */
     private void keepMissedRolls(TimerCheckpoint stored) {
         stored.setLastReadTimeMs(Math.min(stored.getLastReadTimeMs(), settledUntilMs()));
-        missedRolls.firstBefore(stored.getLastReadTimeMs() - slots.slackMs())
-                .ifPresent(entry -> stored.setLastTimerLogFlushPos(Math.min(stored.getLastTimerLogFlushPos(), entry.offset())));
+        missedRolls
+                .firstBefore(stored.getLastReadTimeMs() - slots.slackMs())
+                .ifPresent(entry ->
+                        stored.setLastTimerLogFlushPos(Math.min(stored.getLastTimerLogFlushPos(), entry.offset())));
     }
 
     private long target() {
@@ -231,16 +264,19 @@ public final class TimerScheduler {
         missedRolls.forgetAfter(TimerQueue.NO_ENTRY);
         missedRolls.continueAt(readMs - slots.slackMs());
         moveTo(new TimerRecovery(timer, queue, files, missedRolls, trustedUntil).run());
+        pending.onTruncation();
         // Before the next checkpoint, which would otherwise move back by these slots.
         for (long slotMs = missedRolls.checkedUntilMs(); slotMs <= readMs; slotMs += slots.precisionMs()) {
             missedRolls.checkUntil(slotMs);
         }
+        findNeededFrom();
     }
 
     private void rewind(long position) {
         long last = queue.logOffsetAt(position - 1);
         files.unscheduleAfter(last);
         missedRolls.forgetAfter(last);
+        pending.onTruncation();
         moveTo(position);
     }
 
@@ -280,6 +316,9 @@ public final class TimerScheduler {
         private boolean work() {
             reading.lock();
             try {
+                if (Clock.msSince(neededFromNanos) >= NEEDED_FROM_PERIOD_MS) {
+                    findNeededFrom();
+                }
                 if (!leading) {
                     return moveToMaster() || leadIfCaughtUp();
                 }

@@ -1,0 +1,130 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
+import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageExtBrokerInner;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerMetrics;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lowers the retention of a running store below the age of its files. The second file holds the pending message. */
+@NullMarked
+@Tag("stores")
+class RetentionHoldTest extends StoreScenario {
+    private DefaultMessageStore store;
+    private BrokerController broker;
+    private TimerMessageStore timer;
+    private long fileBytes;
+
+    @BeforeEach
+    void open() throws Exception {
+        StoreReplica replica = new StoreReplica(folder, 1, replicas);
+        replica.restart(false);
+        replica.lead(1, Set.of(1L));
+        store = replica.store();
+        store.getMessageStoreConfig().setTimerFlushIntervalMs(60_000);
+        fileBytes = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
+        timer = new TimerMessageStore(
+                store,
+                store.getMessageStoreConfig(),
+                new TimerCheckpoint(),
+                new TimerMetrics(folder.resolve("timermetrics").toString()),
+                null);
+        assertTrue(timer.load());
+        broker = UnstartedBroker.in(folder);
+        broker.setMessageStore(store);
+        broker.setTimerMessageStore(timer);
+        assertTrue(broker.getScheduleMessageService().load());
+        new ServicePositions(broker, store).onLoaded();
+        timer.start();
+    }
+
+    @AfterEach
+    void stop() {
+        UnstartedBroker.stop(broker);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void aTimedMessageKeepsItsFileUntilItIsDelivered(long scheduled) {
+        long dueMs = System.currentTimeMillis() / 1_000 * 1_000 + 3_600_000;
+        timer.getTimerCheckpoint().setMasterTimerQueueOffset(scheduled);
+        assertHeld(TimerMessageStore.TIMER_TOPIC, Map.of("TIMER_OUT_MS", Long.toString(dueMs), "REAL_TOPIC", "t"));
+
+        within("the file expires").until(() -> {
+            timer.getTimerCheckpoint().setMasterTimerQueueOffset(1);
+            timer.getTimerCheckpoint().setLastReadTimeMs(dueMs + 60_000);
+            return expire() == 3 * fileBytes;
+        });
+    }
+
+    @Test
+    void aDelayedMessageKeepsItsFileUntilItIsDelivered() {
+        assertHeld(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
+
+        broker.getScheduleMessageService().getOffsetTable().put(1, 1L);
+
+        within("the file expires").until(() -> expire() == 3 * fileBytes);
+    }
+
+    private void assertHeld(String topic, Map<String, String> properties) {
+        fillUntil(fileBytes);
+        MessageExtBrokerInner pending = StoreReplica.message("pending", properties);
+        pending.setTopic(topic);
+        assertTrue(store.putMessage(pending).isOk());
+        fillUntil(3 * fileBytes);
+        within("the log is dispatched").until(() -> store.getReputFromOffset() == store.getMaxPhyOffset());
+        for (int i = 0; i < 3; i++) {
+            assertTrue(store.getCommitLog()
+                    .getMappedFileQueue()
+                    .getMappedFiles()
+                    .get(i)
+                    .getFile()
+                    .setLastModified(System.currentTimeMillis() - TimeUnit.HOURS.toMillis(40 - 5 * i)));
+        }
+
+        store.getMessageStoreConfig().setFileReservedTime(24);
+
+        within("a file expires").until(() -> expire() > 0);
+        assertEquals(fileBytes, expire());
+        Properties listed = MixAll.object2Properties(store.getMessageStoreConfig());
+        assertEquals("24", listed.getProperty("fileReservedTime"));
+        assertFalse(listed.containsKey("thisRetention"));
+    }
+
+    private void fillUntil(long offset) {
+        while (store.getMaxPhyOffset() <= offset) {
+            assertTrue(store.putMessage(StoreReplica.message("x".repeat(2_000), Map.of()))
+                    .isOk());
+        }
+    }
+
+    /** Runs one round of RocketMQ's deletion, and returns where the log begins. */
+    private long expire() {
+        store.getCommitLog()
+                .deleteExpiredFile(
+                        TimeUnit.HOURS.toMillis(store.getMessageStoreConfig().getFileReservedTime()), 0, 0, false, 10);
+        return store.getMinPhyOffset();
+    }
+}

@@ -6,6 +6,7 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.Phases;
 import io.mqcontroller.mqctl.group.SettingDifferences;
 import io.mqcontroller.mqctl.report.Problems;
+import io.mqcontroller.proto.config.ClientSettings;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupPhase;
 import io.mqcontroller.proto.controller.ReplicaDetails;
@@ -27,6 +28,9 @@ final class GroupRisks {
     private static final String SEPARATE_HOSTS = "run each replica of a group on its own machine";
     private static final long FORGOTTEN_DRAIN_MS = Duration.ofHours(1).toMillis();
 
+    /** The default of {@code timerRollWindowSlot}, which agents do not report. */
+    private static final long TIMER_WINDOW_SLOTS = 172_800;
+
     private final Map<Finding, List<String>> affected = new LinkedHashMap<>();
 
     /** @param nowWallMs by the leader's clock */
@@ -36,6 +40,7 @@ final class GroupRisks {
         groups.forEach(this::settings);
         groups.forEach(this::phase);
         groups.forEach(this::durability);
+        groups.forEach(this::retention);
         groups.forEach(this::clientPauses);
         groups.forEach(this::placement);
         groups.forEach(group -> drains(group, nowWallMs));
@@ -122,6 +127,34 @@ final class GroupRisks {
                             "a nearly full disk deletes messages before they expire",
                             "set cleanFileForciblyEnable = false"));
         }
+    }
+
+    private void retention(GroupDetails group) {
+        group.getReplicasList().stream()
+                .map(replica -> new ClientSettings(replica.getDurability().getClientSettingsMap()))
+                .filter(settings -> settings.get("timerWheelEnable").equals("true"))
+                .filter(settings -> number(settings, "fileReservedTime") < timerWaitHours(settings))
+                .findFirst()
+                .ifPresent(
+                        settings -> add(
+                                group,
+                                Finding.warn(
+                                        "durability",
+                                        "fileReservedTime is " + number(settings, "fileReservedTime")
+                                                + " h, but timed messages may need their commit log files for "
+                                                + timerWaitHours(settings)
+                                                + " h; an agent after 0.5.0 keeps the log that long, and other brokers lose them",
+                                        "raise fileReservedTime or lower timerMaxDelaySec, and size the disks for the longer one")));
+    }
+
+    private static long timerWaitHours(ClientSettings settings) {
+        long windowMs = TIMER_WINDOW_SLOTS * number(settings, "timerPrecisionMs");
+        long maxDelayMs = 1_000 * number(settings, "timerMaxDelaySec");
+        return Duration.ofMillis(Math.min(windowMs, maxDelayMs)).toHours();
+    }
+
+    private static long number(ClientSettings settings, String key) {
+        return settings.get(key).matches("\\d{1,10}") ? Long.parseLong(settings.get(key)) : 0;
     }
 
     /** Any replica but a learner can be the master that fails, so the least prepared one counts. */

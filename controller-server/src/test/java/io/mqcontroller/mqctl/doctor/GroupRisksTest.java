@@ -54,6 +54,21 @@ class GroupRisksTest {
     }
 
     @Test
+    void aRetentionBelowTheWaitOfTimedMessagesIsAWarning() {
+        GroupDetails.Builder group = safe();
+        var reported = group.getReplicasBuilder(1).getDurabilityBuilder();
+        reported.putClientSettings("fileReservedTime", "48");
+        assertTrue(findings(group).stream().allMatch(Finding::isWell));
+
+        reported.putClientSettings("fileReservedTime", "24");
+        assertTrue(findings(group).get(1).warning());
+        assertTrue(findings(group).get(1).found().contains("files for 48 h"));
+
+        reported.putClientSettings("timerMaxDelaySec", "86400");
+        assertTrue(findings(group).stream().allMatch(Finding::isWell));
+    }
+
+    @Test
     void unknownDurabilityIsAWarning() {
         assertTrue(findings(safe().clearSurvives()).get(0).warning());
     }

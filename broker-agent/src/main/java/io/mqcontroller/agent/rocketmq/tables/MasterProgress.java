@@ -21,14 +21,14 @@ record MasterProgress(String delayOffsets, Optional<TimerCheckpoint> timer, long
     private static final String TIMER = "timerCheckpoint";
     private static final String LOG_END = "logEnd";
 
-    /** To be called after the offsets were read. The end of the log is read last. */
+    /** To be called after the offsets were read. The end of the log is read last, and includes the write buffer. */
     static MasterProgress of(BrokerController master) {
         return new MasterProgress(
                 master.getScheduleMessageService().encode(),
                 Optional.ofNullable(master.getTimerCheckpoint())
                         .map(live -> TimerCheckpoint.decode(
                                 ByteBuffer.wrap(TimerCheckpoint.encode(live).array()))),
-                master.getMessageStore().getMaxPhyOffset());
+                master.getMessageStore().getCommitLog().getMappedFileQueue().getMaxWrotePosition());
     }
 
     void addTo(RemotingCommand response) {

@@ -31,6 +31,7 @@ import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.CopiedFiles;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
+import io.mqcontroller.agent.rocketmq.log.ReplicaLogs;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
@@ -67,11 +68,9 @@ import io.mqcontroller.proto.config.StoreSetAside;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -107,7 +106,7 @@ final class AgentAssembly {
     private final VirtualIp virtualIp;
     private final SmallFileSync smallFiles;
     private final GroupMembers members;
-    private final Map<String, ReplicaLog> replicaLogs = new ConcurrentHashMap<>();
+    private final ReplicaLogs replicaLogs = new ReplicaLogs();
     private final RouteHandover routes;
     private final ClientForwarding forwarding;
     private final Broker2Client toClients;
@@ -270,11 +269,9 @@ final class AgentAssembly {
                 config.get(AgentKeys.LOG_COMPARISON_BYTES_PER_SECOND)));
     }
 
-    /** One for each address, because it remembers an outage. */
     private ReplicaLog logOf(String address) {
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
-        return replicaLogs.computeIfAbsent(
-                address, first -> new ReplicaLog(client(), group, address, REPLICA_LOG_TIMEOUT_MS));
+        return replicaLogs.of(address, first -> new ReplicaLog(client(), group, address, REPLICA_LOG_TIMEOUT_MS));
     }
 
     private RemotingClient client() {

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.store.ha.WaitNotifyObject;
 import org.jspecify.annotations.NullMarked;
@@ -14,12 +16,21 @@ final class SenderWakeUps extends WaitNotifyObject {
 
     private final BooleanSupplier awaitsBufferedWrite;
 
+    /** Each connection has a thread. RocketMQ keeps its entry permanently, and each send visits all entries. */
+    private final Map<Long, Thread> senders = new ConcurrentHashMap<>();
+
     SenderWakeUps(BooleanSupplier awaitsBufferedWrite) {
         this.awaitsBufferedWrite = awaitsBufferedWrite;
     }
 
     @Override
     public void allWaitForRunning(long ms) {
+        Thread current = Thread.currentThread();
+        if (!senders.containsKey(current.getId())) {
+            senders.put(current.getId(), current);
+            senders.values().removeIf(sender -> !sender.isAlive());
+            waitingThreadTable.keySet().retainAll(senders.keySet());
+        }
         super.allWaitForRunning(awaitsBufferedWrite.getAsBoolean() ? POLL_MS : ms);
     }
 }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.operator.AdminSession;
@@ -56,18 +58,14 @@ class MeasuredHealthIT {
     /** By a setting that the agent does not know. */
     private static void rejectAllSends(ReferenceCluster cluster, AdminSession admin) {
         Broker master = cluster.servers().master();
-        configure(admin, master, "startAcceptSendRequestTimeStamp", Long.MAX_VALUE);
-        cluster.servers()
-                .await(
-                        "failing sends are reported",
-                        60,
-                        () -> {
-                            admin.run("sendMessage", "-t", cluster.servers().groupName(), "-p", "body");
-                            return describe(cluster);
-                        },
-                        report -> report.contains("fails most sends") && report.contains("broker unable to service"));
-        configure(admin, master, "startAcceptSendRequestTimeStamp", 0);
-        awaitReport(cluster, " is ok");
+        try (ReferenceApplication application = cluster.startApplication("shop", ShortTimers.CLIENTS)) {
+            application.awaitFlow();
+            configure(admin, master, "startAcceptSendRequestTimeStamp", Long.MAX_VALUE);
+            awaitReport(cluster, "fails most sends");
+            awaitReport(cluster, "broker unable to service");
+            configure(admin, master, "startAcceptSendRequestTimeStamp", 0);
+            awaitReport(cluster, " is ok");
+        }
     }
 
     private static void configure(AdminSession admin, Broker broker, String key, long value) {

@@ -37,7 +37,7 @@ public final class ControllerKeepAlive implements Runnable {
                 if (isAnswered() && !confirmed) {
                     confirmed = true;
                     // Loads its classes.
-                    ProcessHandle.current().parent().ifPresent(broker -> DiskWait.blocks(broker.pid()));
+                    ProcessHandle.current().parent().ifPresent(broker -> ThreadStates.waitsForDisk(broker.pid()));
                     log.accept("the controllers respond, and will be told if the broker ends");
                 }
                 Thread.sleep(PERIOD_MS - RESPONSE_MS);

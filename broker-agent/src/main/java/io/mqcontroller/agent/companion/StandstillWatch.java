@@ -98,7 +98,7 @@ public final class StandstillWatch implements Runnable {
                         Clock.msSince(beganNanos),
                         successor.isPresent(),
                         report.isDispensable(),
-                        () -> DiskWait.blocks(broker.pid()));
+                        () -> ThreadStates.waitsForDisk(broker.pid()));
                 if (successor.isPresent() && before == Verdict.NO_SUCCESSOR) {
                     log.accept("master is " + successor.get() + " now, after " + Clock.msSince(beganNanos) + " ms");
                 }

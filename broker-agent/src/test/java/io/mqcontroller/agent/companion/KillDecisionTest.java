@@ -65,9 +65,9 @@ class KillDecisionTest {
         Path stat = Files.createDirectories(process.resolve("task/7")).resolve("stat");
 
         Files.writeString(stat, "7 (a) D b) T 1 7");
-        assertFalse(DiskWait.blocks(process));
+        assertFalse(ThreadStates.waitsForDisk(process));
         Files.writeString(stat, "7 (SendMessageThre) D 1 7");
-        assertTrue(DiskWait.blocks(process));
-        assertFalse(DiskWait.blocks(process.resolve("gone")));
+        assertTrue(ThreadStates.waitsForDisk(process));
+        assertFalse(ThreadStates.waitsForDisk(process.resolve("gone")));
     }
 }

@@ -12,20 +12,20 @@ import org.jspecify.annotations.NullMarked;
 
 /** Tells whether a process waits for a disk. It cannot exit before the disk responds, so a kill would not close its connections. */
 @NullMarked
-final class DiskWait {
+final class ThreadStates {
     /** A thread's ID has at most 7 digits, and its name 15 bytes. */
     private static final int STATE_WITHIN_BYTES = 64;
 
-    private DiskWait() {}
+    private ThreadStates() {}
 
     /** Whether a thread is in an uninterruptible sleep. False where there is no {@code /proc}. */
-    static boolean blocks(long pid) {
-        return blocks(Path.of("/proc", Long.toString(pid)));
+    static boolean waitsForDisk(long pid) {
+        return waitsForDisk(Path.of("/proc", Long.toString(pid)));
     }
 
-    static boolean blocks(Path process) {
+    static boolean waitsForDisk(Path process) {
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
-            return threads.anyMatch(DiskWait::isBlocked);
+            return threads.anyMatch(ThreadStates::isBlocked);
         } catch (IOException | UncheckedIOException gone) {
             return false;
         }

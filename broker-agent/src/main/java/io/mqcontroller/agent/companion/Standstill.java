@@ -1,10 +1,11 @@
 package io.mqcontroller.agent.companion;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Tells a process that stands still from one that is slow, by what another process sees of it. One that collects garbage uses the
- * processor; one that gets no processor time at all has a neighbour here that gets little itself.
+ * processor; one that gets no processor time at all has a thread that is ready to run.
  */
 final class Standstill {
     /** How often to look. */
@@ -23,6 +24,7 @@ final class Standstill {
     private static final long REMEMBERED_MS = 600_000;
 
     private final LongSupplier processorMs;
+    private final BooleanSupplier waitsForCpu;
     private long lookedMs = Long.MIN_VALUE / 2;
     private long beats = -1;
     private long sinceMs;
@@ -31,8 +33,9 @@ final class Standstill {
     private long passedAtMs;
 
     /** @param processorMs what the process has used of the processor's time */
-    Standstill(LongSupplier processorMs) {
+    Standstill(LongSupplier processorMs, BooleanSupplier waitsForCpu) {
         this.processorMs = processorMs;
+        this.waitsForCpu = waitsForCpu;
     }
 
     /** Whether the process that has shown this number of beats stands still. */
@@ -52,7 +55,9 @@ final class Standstill {
         if (begins) {
             usedMs = processorMs.getAsLong();
         }
-        return nowMs - sinceMs >= neededMs(nowMs) && processorMs.getAsLong() - usedMs <= NO_TIME_MS;
+        return nowMs - sinceMs >= neededMs(nowMs)
+                && processorMs.getAsLong() - usedMs <= NO_TIME_MS
+                && !waitsForCpu.getAsBoolean();
     }
 
     /** Who has stood still for a moment before, and gone on by himself, gets twice that time. */

@@ -43,7 +43,8 @@ public final class StandstillWatch implements Runnable {
         this.whenReplaced = whenReplaced;
         this.log = log;
         standstill = new Standstill(
-                () -> broker.info().totalCpuDuration().orElse(Duration.ZERO).toMillis());
+                () -> broker.info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
+                () -> ThreadStates.waitsForCpu(broker.pid()));
     }
 
     /** The master for which the broker was killed; empty if it was not killed. */

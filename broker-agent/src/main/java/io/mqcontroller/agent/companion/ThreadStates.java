@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Tells whether a process waits for a disk. It cannot exit before the disk responds, so a kill would not close its connections. */
+/** Tells what the threads of another process wait for. Without {@code /proc}, they seem to wait for nothing. */
 @NullMarked
 final class ThreadStates {
     /** A thread's ID has at most 7 digits, and its name 15 bytes. */
@@ -18,24 +18,37 @@ final class ThreadStates {
 
     private ThreadStates() {}
 
-    /** Whether a thread is in an uninterruptible sleep. False where there is no {@code /proc}. */
+    /** Such a process cannot exit before the disk responds, so a kill would not close its connections. */
     static boolean waitsForDisk(long pid) {
         return waitsForDisk(Path.of("/proc", Long.toString(pid)));
     }
 
     static boolean waitsForDisk(Path process) {
+        return anyThreadIs('D', process);
+    }
+
+    static boolean waitsForCpu(long pid) {
+        return waitsForCpu(Path.of("/proc", Long.toString(pid)));
+    }
+
+    /** A signal stops all threads, which saves reading hundreds of files before that failover. */
+    static boolean waitsForCpu(Path process) {
+        return !is('T', process) && anyThreadIs('R', process);
+    }
+
+    private static boolean anyThreadIs(char state, Path process) {
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
-            return threads.anyMatch(ThreadStates::isBlocked);
+            return threads.anyMatch(thread -> is(state, thread));
         } catch (IOException | UncheckedIOException gone) {
             return false;
         }
     }
 
-    private static boolean isBlocked(Path thread) {
+    private static boolean is(char state, Path thread) {
         try (InputStream file = new FileInputStream(thread.resolve("stat").toFile())) {
             // The state follows the thread's name, which may hold any character.
             String stat = new String(file.readNBytes(STATE_WITHIN_BYTES), StandardCharsets.ISO_8859_1);
-            return stat.startsWith(") D", stat.lastIndexOf(')'));
+            return stat.startsWith(") " + state, stat.lastIndexOf(')'));
         } catch (IOException gone) {
             return false;
         }

@@ -70,4 +70,15 @@ class KillDecisionTest {
         assertTrue(ThreadStates.waitsForDisk(process));
         assertFalse(ThreadStates.waitsForDisk(process.resolve("gone")));
     }
+
+    @Test
+    void aProcessWaitsForTheCpuIfAnyThreadIsRunnable(@TempDir Path process) throws IOException {
+        Files.writeString(process.resolve("stat"), "6 (java) S 1 6");
+        Path stat = Files.createDirectories(process.resolve("task/7")).resolve("stat");
+
+        Files.writeString(stat, "7 (VM Thread) S 1 6");
+        assertFalse(ThreadStates.waitsForCpu(process));
+        Files.writeString(stat, "7 (VM Thread) R 1 6");
+        assertTrue(ThreadStates.waitsForCpu(process));
+    }
 }

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class StandstillTest {
     private static final long NEVER = -1;
 
-    private final Standstill standstill = new Standstill(this::processorMs);
+    private final Standstill standstill = new Standstill(this::processorMs, () -> this.starved);
+    private boolean starved;
     private long nowMs = 1_000_000;
     private long beats;
     private long processorMs;
@@ -63,6 +64,13 @@ class StandstillTest {
         assertEquals(NEVER, noticedAfterMs(500, 0));
         run(1_000);
         assertEquals(2 * 550, noticedAfterMs(5_000, 0));
+    }
+
+    @Test
+    void aProcessThatABusyMachineStarvesIsNotHung() {
+        starved = true;
+
+        assertEquals(NEVER, noticedAfterMs(5_000, 2));
     }
 
     @Test

@@ -56,6 +56,13 @@ public record GroupAssessment(
         return whyNoWrites().isEmpty();
     }
 
+    /** Whether a switchover to the master is complete: it accepts writes, unless an operator has made it read-only. */
+    public boolean isMasterEstablished() {
+        return whyNoWrites()
+                .filter(problem -> problem.reason() != Reason.MASTER_READ_ONLY)
+                .isEmpty();
+    }
+
     /** The problem that keeps the group from accepting writes, if there is one. */
     public Optional<Finding> whyNoWrites() {
         if (!live.isMasterAlive(group)) {

@@ -22,7 +22,7 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
         HealthFacts own = facts.apply(id);
         if (group.isMaster(id)) {
             return Optional.empty();
-        } else if (own.readOnly()) {
+        } else if (own.readOnly() && !members().map(facts).allMatch(HealthFacts::readOnly)) {
             return Optional.of("the brokerPermission of replica " + id + " forbids writes");
         } else if (own.slowDisk() && members().anyMatch(other -> isMuchFaster(other, id))) {
             return Optional.of(slowDisk(id));

@@ -118,7 +118,7 @@ final class AgentHeartbeats {
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
         if (granted.isPresent() && !heartbeat.known().writesBlocked()) {
-            switchOvers.onPromoted(group, () -> assessor.assess(group).acceptsWrites());
+            switchOvers.onPromoted(group, () -> assessor.assess(group).isMasterEstablished());
             int required = heartbeat.status().getDurability().getMinInSyncReplicas();
             if (group.syncStateSet().members().size() >= required) {
                 elections.onWritable(group, clock.nowMs());

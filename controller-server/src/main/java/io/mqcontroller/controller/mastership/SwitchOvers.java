@@ -264,7 +264,7 @@ public final class SwitchOvers implements LeaderTask {
     /** Answers a request for the replica that is the recorded master already, once that replica accepts writes. */
     public void confirmMaster(GroupAssessment assessment, Consumer<Reply<Elected>> answer) {
         BrokerGroup group = assessment.group();
-        boolean promoted = assessment.acceptsWrites()
+        boolean promoted = assessment.isMasterEstablished()
                 && agents.roleOf(new ReplicaKey(group.key(), group.master().orElseThrow()))
                         .filter(AgentRole.MASTER::equals)
                         .isPresent();

@@ -135,6 +135,13 @@ class MeasuredHealthTest {
     }
 
     @Test
+    void aGroupThatIsClosedOnEveryReplicaCanStillBeSwitchedOver() {
+        report(healthy().setReadOnly(true), one, two, three);
+        ctl.expect(0, "group switchover g --to 1");
+        ctl.expect(0, "group switchover g --to 2 --dry-run");
+    }
+
+    @Test
     void oneLostNameServerIsNamedAndTheLastOneIsCritical() {
         report(missing(0), one, two, three);
         ctl.expect(0, "health");

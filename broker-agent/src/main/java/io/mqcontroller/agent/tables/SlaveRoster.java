@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.tables;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,8 +72,15 @@ public final class SlaveRoster {
     /** The replicas that a change waits for, if they follow its table. */
     Set<Long> awaited() {
         admittedMs.values().removeIf(atMs -> nowMs.getAsLong() - atMs > ADMISSION_MS);
+        // Before the members, so that a slave that is becoming one is not missed.
+        Map<Long, Long> admitted = new HashMap<>(admittedMs);
         Set<Long> awaited = new TreeSet<>(members.get());
-        awaited.addAll(admittedMs.keySet());
+        for (Map.Entry<Long, Long> admission : admitted.entrySet()) {
+            if (!awaited.add(admission.getKey())) {
+                // It has joined, so its eviction must end the wait.
+                admittedMs.remove(admission.getKey(), admission.getValue());
+            }
+        }
         return awaited;
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +36,19 @@ class SlaveRosterTest {
         assertEquals(Set.of(2L, 3L), roster.awaited());
         nowMs += 5_000;
         assertEquals(Set.of(2L), roster.awaited());
+    }
+
+    @Test
+    void aSlaveThatIsEvictedJustAfterItsJoinIsNotAwaited() {
+        Set<Long> members = new TreeSet<>(Set.of(1L));
+        SlaveRoster roster = new SlaveRoster(() -> members, () -> 0);
+        roster.onAdmission(2);
+        assertEquals(Set.of(1L, 2L), roster.awaited());
+        members.add(2L);
+        assertEquals(Set.of(1L, 2L), roster.awaited());
+
+        members.remove(2L);
+
+        assertEquals(Set.of(1L), roster.awaited());
     }
 }

@@ -154,7 +154,8 @@ public final class HealthMonitor {
 
     private void logChanges(HealthReport now) {
         Map<String, String> problems = new TreeMap<>();
-        if (now.sends().failing()) {
+        // A slave rightly rejects a client that ignores the routes. Only the leader can weigh that.
+        if (now.sends().failing() && isMaster()) {
             problems.put("most sends fail", now.sends().lastFailure());
         }
         if (now.slowDisk()) {

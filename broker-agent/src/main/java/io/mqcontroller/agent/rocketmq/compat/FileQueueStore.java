@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -163,8 +164,25 @@ public final class FileQueueStore extends ConsumeQueueStore {
         // In a running store, the dispatcher may be about to write a file's first entry.
         if (store.isShutdown()) {
             deleteEmptyLastFiles();
+            recoverOffsetsFromQueues(logBegin);
+        } else {
+            super.recoverOffsetTable(logBegin);
         }
-        super.recoverOffsetTable(logBegin);
+    }
+
+    /**
+     * In controller mode, RocketMQ also decodes and logs each unconfirmed message. Only a master assigns offsets, and its promotion builds
+     * the table again, so a start can save that time.
+     */
+    private void recoverOffsetsFromQueues(long logBegin) {
+        BrokerConfig config = store.getBrokerConfig();
+        boolean controllerMode = config.isEnableControllerMode();
+        config.setEnableControllerMode(false);
+        try {
+            super.recoverOffsetTable(logBegin);
+        } finally {
+            config.setEnableControllerMode(controllerMode);
+        }
     }
 
     /** A crash or a skipped entry leaves such a file. RocketMQ would take its zeros for an entry, or fail to start. */

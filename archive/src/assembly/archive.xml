@@ -53,7 +53,6 @@
       <excludes>
         <exclude>architecture.md</exclude>
         <exclude>invariants.md</exclude>
-        <exclude>reference-application.md</exclude>
         <exclude>testing.md</exclude>
         <!-- Only the README of the sources shows these. -->
         <exclude>images/**</exclude>

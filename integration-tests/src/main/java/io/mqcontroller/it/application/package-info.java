@@ -1,4 +1,4 @@
-/** Runs the reference application, its cluster and its events, on the test's thread. See docs/reference-application.md. */
+/** Runs the reference application, its cluster and its events, on the test's thread. See integration-tests/README.md. */
 @NullMarked
 package io.mqcontroller.it.application;
 

@@ -1,4 +1,4 @@
-/** The clients of the reference application, which docs/reference-application.md describes. */
+/** The clients of the reference application, which integration-tests/README.md describes. */
 @NullMarked
 package io.mqcontroller.it.driver.application;
 

@@ -6,10 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
-/** Opens the forwarding connections of a master's clients before it pauses writes. Only a few open at a time, so that sends keep the CPU. */
+/**
+ * Opens the forwarding connections of a master's clients before it pauses writes. Only a few open at a time, so that sends keep the CPU.
+ * Their number grows with the progress, because thousands of round trips in sequence would outlast the time for a preparation.
+ */
 @NullMarked
 final class Preconnection {
-    static final int MAX_CONCURRENT = 4;
+    static final int INITIAL_WINDOW = 4;
+
+    private static final int MAX_WINDOW = 128;
+    private static final int CONNECTIONS_PER_INCREASE = 16;
 
     /** Other clients than producers are worth no longer wait. They connect after the role change, when their session is copied. */
     static final long OTHERS_WITHIN_MS = 2_000;
@@ -20,6 +26,7 @@ final class Preconnection {
     private final Iterator<ChannelHandlerContext> clients;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private int opening;
+    private int finished;
 
     /** @param thread a single one, which may wait for the name service */
     Preconnection(Forwarder forwarder, Iterator<ChannelHandlerContext> clients, String successor, Executor thread) {
@@ -36,7 +43,8 @@ final class Preconnection {
     }
 
     private void openMore() {
-        while (!done.isDone() && opening < MAX_CONCURRENT && clients.hasNext()) {
+        int window = Math.min(MAX_WINDOW, INITIAL_WINDOW + finished / CONNECTIONS_PER_INCREASE);
+        while (!done.isDone() && opening < window && clients.hasNext()) {
             ChannelHandlerContext client = clients.next();
             opening++;
             forwarder
@@ -44,6 +52,7 @@ final class Preconnection {
                     .whenCompleteAsync(
                             (open, failure) -> {
                                 opening--;
+                                finished++;
                                 if (failure != null && client.channel().isActive()) {
                                     done.completeExceptionally(failure);
                                 }

@@ -325,23 +325,23 @@ class RequestRouterTest extends RoutingFixture {
 
     @Test
     void aPreparationConnectsEveryClientAndSendsNothing() throws Exception {
-        int clients = 3 * Preconnection.MAX_CONCURRENT;
+        int clients = 3 * Preconnection.INITIAL_WINDOW;
         for (int i = 0; i < clients; i++) {
             router.before(RequestKind.SESSION, this).processRequest(newClient(), request(RequestCode.HEART_BEAT));
         }
         CompletableFuture<Void> prepared = forwarding.prepare(MASTER);
         for (int i = 0; i < clients; i++) {
             CompletableFuture<Void> open = next(connecting);
-            assertTrue(!prepared.isDone() && connecting.size() < Preconnection.MAX_CONCURRENT);
+            assertTrue(!prepared.isDone() && connecting.size() < Preconnection.INITIAL_WINDOW);
             open.complete(null);
         }
         prepared.get();
         assertTrue(forwarded.isEmpty());
 
         CompletableFuture<Void> slow = forwarding.prepare(MASTER);
-        await().until(() -> connecting.size() == Preconnection.MAX_CONCURRENT);
+        await().until(() -> connecting.size() == Preconnection.INITIAL_WINDOW);
         nowMs.set(Preconnection.OTHERS_WITHIN_MS);
-        for (int i = 0; i < Preconnection.MAX_CONCURRENT; i++) {
+        for (int i = 0; i < Preconnection.INITIAL_WINDOW; i++) {
             next(connecting).complete(null);
         }
         slow.get(60, TimeUnit.SECONDS);

@@ -18,7 +18,9 @@ enum ComparedEvent {
     MASTER_WITHOUT_SLAVES("the master is partitioned from its slaves"),
     MASTER_WITHOUT_CONTROLLERS("the master is partitioned from the controllers"),
     MASTER_AND_LEADER_KILLED("the master and the leader are killed"),
-    MASTER_KILLED_LEADER_HANGS("the master is killed and the leader hangs");
+    MASTER_KILLED_LEADER_HANGS("the master is killed and the leader hangs"),
+    MACHINE_LOST("the master's machine is lost"),
+    MACHINE_LOST_WITH_LEADER("the master's machine is lost with the leader");
 
     final String title;
 
@@ -31,8 +33,12 @@ enum ComparedEvent {
                 || EnumSet.range(MASTER_PARTITIONED, MASTER_WITHOUT_CONTROLLERS).contains(this);
     }
 
+    boolean losesMachine() {
+        return this == MACHINE_LOST || this == MACHINE_LOST_WITH_LEADER;
+    }
+
     boolean needsControllers() {
-        return EnumSet.range(MASTER_WITHOUT_SLAVES, MASTER_KILLED_LEADER_HANGS).contains(this);
+        return EnumSet.range(MASTER_WITHOUT_SLAVES, MACHINE_LOST_WITH_LEADER).contains(this);
     }
 
     boolean strikesMaster() {

@@ -6,6 +6,7 @@ import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerClient;
 import io.mqcontroller.it.controller.ControllerCluster;
+import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.remoting.Answer;
 import java.io.IOException;
@@ -27,7 +28,7 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
 
     @Override
     public String nameServer() {
-        return cluster.servers().nameServer().address();
+        return cluster.servers().nameServers();
     }
 
     @Override
@@ -114,6 +115,17 @@ record ControllerModeGroup(ReferenceCluster cluster) implements ReplicaGroup {
             if (response.code() != 0) {
                 throw new IOException("the controller did not elect replica " + id + ": " + response);
             }
+        }
+    }
+
+    @Override
+    public void placeLeader(Broker broker, boolean onItsHost) {
+        ControllerCluster controllers = cluster.servers().controllers();
+        List<ControllerNode> wanted = controllers.nodes().stream()
+                .filter(node -> node.host().equals(broker.host()) == onItsHost)
+                .toList();
+        if (!wanted.contains(controllers.awaitLeader())) {
+            cluster.mqctl("node", "transfer", wanted.get(0).id());
         }
     }
 

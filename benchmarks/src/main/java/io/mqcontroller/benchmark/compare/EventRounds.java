@@ -45,7 +45,7 @@ final class EventRounds {
 
     private int slaveFaults;
 
-    /** @param network needed for a partition only */
+    /** @param network needed only for a partition or a lost machine */
     EventRounds(
             Column column,
             ReplicaGroup group,
@@ -82,6 +82,9 @@ final class EventRounds {
                 }
                 if (event.needsControllers() && group.controllers().isEmpty()) {
                     continue;
+                }
+                if (event.losesMachine()) {
+                    group.placeLeader(group.awaitHealthy(), event == ComparedEvent.MACHINE_LOST_WITH_LEADER);
                 }
                 String run = column + " " + event + " #" + (round + 1);
                 measure(event, run, prepare(run, settleSeconds), refreshDelayMs(round, options.runs));
@@ -241,6 +244,8 @@ final class EventRounds {
                 strike(new FaultWithLeader(event.title, group.controllers().orElseThrow(), Fault.KILLED), target);
             case MASTER_KILLED_LEADER_HANGS ->
                 strike(new FaultWithLeader(event.title, group.controllers().orElseThrow(), Fault.FROZEN), target);
+            case MACHINE_LOST, MACHINE_LOST_WITH_LEADER ->
+                strike(new LostMachine(Objects.requireNonNull(network)), target);
             case SLAVE_KILLED, MASTER_KILLED -> strike(Fault.KILLED, target);
             case SWITCHOVER -> {
                 List<Broker> all = group.brokers();

@@ -51,7 +51,8 @@ public final class FailoverComparison implements Callable<Integer> {
             names = "--events",
             split = ",",
             paramLabel = "EVENT",
-            description = "Of ${COMPLETION-CANDIDATES}; by default those up to master-hangs. Partitions need root.")
+            description =
+                    "Of ${COMPLETION-CANDIDATES}; by default those up to master-hangs. Partitions and lost machines need root.")
     private List<ComparedEvent> events =
             List.copyOf(EnumSet.range(ComparedEvent.SLAVE_HANGS, ComparedEvent.MASTER_HANGS));
 
@@ -161,6 +162,15 @@ public final class FailoverComparison implements Callable<Integer> {
                     "nothing to measure: give --runs, --rate, --callers and --minutes above 0, and at least one system and event");
             return CommandLine.ExitCode.USAGE;
         }
+        boolean partitions = events.stream().anyMatch(ComparedEvent::isPartition);
+        if (losesMachines()
+                && (partitions
+                        || !EnumSet.of(ComparedSystem.OURS, ComparedSystem.UNMODIFIED)
+                                .containsAll(systems))) {
+            System.err.println(
+                    "a lost machine needs our controllers on the brokers' hosts: give --systems ours, and measure partitions separately");
+            return CommandLine.ExitCode.USAGE;
+        }
         releases.forEach(Checkout::rocketMqJars);
         Files.createDirectories(out.toAbsolutePath().getParent());
         if (product != null) {
@@ -172,7 +182,7 @@ public final class FailoverComparison implements Callable<Integer> {
         DisruptionTable table = new DisruptionTable();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(table)));
         boolean passed = true;
-        try (Network network = events.stream().anyMatch(ComparedEvent::isPartition) ? Network.open() : null) {
+        try (Network network = partitions || losesMachines() ? Network.open() : null) {
             for (ComparedSystem system : EnumSet.copyOf(systems)) {
                 for (ComparedSize size : EnumSet.copyOf(sizes)) {
                     if (system != ComparedSystem.DLEDGER || size == ComparedSize.NEW) {
@@ -182,6 +192,10 @@ public final class FailoverComparison implements Callable<Integer> {
             }
         }
         return passed ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private boolean losesMachines() {
+        return events.stream().anyMatch(ComparedEvent::losesMachine);
     }
 
     private boolean measureLoads(
@@ -250,11 +264,13 @@ public final class FailoverComparison implements Callable<Integer> {
         if (logs != null) {
             ProcessLogs.collectInto(logs.resolve(column.system() + "-" + column.size()));
         }
+        Placement placement = Placement.LOCAL;
         if (network != null) {
             // The previous system may have failed during a partition.
             network.heal();
+            placement = losesMachines() ? network.threeMachines() : network.hostForEach();
         }
-        ReplicaGroup group = start(column, network == null ? Placement.LOCAL : network.hostForEach());
+        ReplicaGroup group = start(column, placement);
         synchronized (this) {
             running = group;
         }
@@ -305,6 +321,9 @@ public final class FailoverComparison implements Callable<Integer> {
         Optional<AgedStore> store = column.size().store(System.currentTimeMillis());
         return new ControllerModeGroup(ReferenceCluster.start(builder, ours && secured, cluster -> {
             List<Broker> brokers = cluster.servers().brokers();
+            if (losesMachines()) {
+                brokers.stream().skip(1).map(Broker::host).forEach(cluster::addNameServer);
+            }
             store.ifPresent(aged -> aged.writeTo(brokers, ours ? 1 : 0));
             cluster.servers().heal();
         }));

@@ -46,6 +46,9 @@ interface ReplicaGroup extends AutoCloseable {
     /** Moves the master role, and returns when the successor is elected. */
     void switchOver(Broker master, Broker successor) throws IOException;
 
+    /** Moves the controllers' leader to this broker's host, or away from it. */
+    default void placeLeader(Broker broker, boolean onItsHost) {}
+
     default List<Broker> allBut(Broker broker) {
         return brokers().stream().filter(other -> other != broker).toList();
     }

@@ -68,11 +68,11 @@ public final class ReferenceCluster implements AutoCloseable {
         return servers;
     }
 
-    /** Starts a second name server in a secured cluster. Brokers register with both from their next start on. */
-    public void startSecondNameServer(Host host) {
-        NameServer added = servers.startSecondNameServer(host);
-        security.orElseThrow().secure(added, servers);
-        servers.await("the second name server is ready", 60, added::isReady);
+    /** Starts a further name server. Brokers register with it from their next start on. */
+    public void addNameServer(Host host) {
+        NameServer added = servers.addNameServer(host);
+        security.ifPresent(files -> files.secure(added, servers));
+        servers.await("the added name server is ready", 60, added::isReady);
     }
 
     /** Returns a secured controller that is configured as a cluster of its own, with a certificate of the same CA. */

@@ -24,6 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -43,7 +45,7 @@ public final class TestCluster implements AutoCloseable {
     private final NameServer nameServer;
     private final boolean ownsServers;
     private final List<Broker> brokers = new ArrayList<>();
-    private Optional<NameServer> secondNameServer = Optional.empty();
+    private final List<NameServer> addedNameServers = new ArrayList<>();
 
     private TestCluster(Builder builder, TestCluster other) {
         this.builder = builder;
@@ -231,12 +233,23 @@ public final class TestCluster implements AutoCloseable {
         return nameServer;
     }
 
-    /** Starts a name server that only the brokers know, from their next start on. */
-    public NameServer startSecondNameServer(Host host) {
-        NameServer second = new NameServer(builder.version, host, folder.resolve("second-namesrv"));
-        secondNameServer = Optional.of(second);
-        brokers.forEach(broker -> broker.configure("namesrvAddr", second.address() + ";" + nameServer.address()));
-        return second;
+    /** The addresses of all name servers, separated by semicolons. */
+    public String nameServers() {
+        return Stream.concat(addedNameServers.stream(), Stream.of(nameServer))
+                .map(NameServer::address)
+                .collect(Collectors.joining(";"));
+    }
+
+    /** Starts a further name server, which the brokers know from their next start on. */
+    public NameServer addNameServer(Host host) {
+        NameServer added = new NameServer(
+                builder.version,
+                host,
+                folder.resolve("namesrv-" + (addedNameServers.size() + 2)),
+                builder.launcherJvms ? NameServer.LAUNCHER_JVM : NameServer.SMALL_JVM);
+        addedNameServers.add(added);
+        brokers.forEach(broker -> broker.configure("namesrvAddr", nameServers()));
+        return added;
     }
 
     public List<Broker> brokers() {
@@ -378,7 +391,7 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         brokers.forEach(Broker::close);
-        secondNameServer.ifPresent(NameServer::close);
+        addedNameServers.forEach(NameServer::close);
         if (ownsServers) {
             controllers.close();
             nameServer.close();

@@ -72,6 +72,16 @@ public final class Network implements AutoCloseable {
         return this::host;
     }
 
+    /** The manual's layout: a controller and a broker share each of three hosts. The first also has the name server. */
+    public Placement threeMachines() {
+        return process -> host(
+                switch (process) {
+                    case "n1", "broker-2" -> "machine-2";
+                    case "n2", "broker-3" -> "machine-3";
+                    default -> "machine-1";
+                });
+    }
+
     /** Nothing passes between the two any more, in either direction. */
     public synchronized void cut(Host one, Host other) {
         cutOneWay(one, other);

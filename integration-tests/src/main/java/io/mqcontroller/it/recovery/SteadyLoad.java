@@ -112,8 +112,12 @@ public final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /** Refreshes the routes until they name this master, and sets the time until the next refresh. */
+    /**
+     * Refreshes the routes until they name this master, and sets the time until the next refresh. The clients use the name server on the
+     * master's host if there is one, which is the worst case when that host is lost.
+     */
     public void routeTo(Broker master, long nextRefreshMs) {
+        process().input("PREFER " + master.host().address());
         require("the route names the master " + master.address(), () -> refresh(nextRefreshMs)
                 .equals(master.address()));
     }

@@ -76,7 +76,7 @@ class DisasterRecoveryIT {
     private static void start(ReferenceCluster cluster) {
         TestCluster servers = cluster.servers();
         servers.controllers().startAll();
-        cluster.startSecondNameServer(servers.brokers().get(0).host());
+        cluster.addNameServer(servers.brokers().get(0).host());
         servers.brokers().forEach(Broker::start);
         awaitThreeAndALearner(servers);
     }

@@ -99,7 +99,7 @@ class LostZoneIT {
         TestCluster servers = cluster.servers();
         Broker first = servers.brokers().get(0);
         servers.controllers().startAll();
-        cluster.startSecondNameServer(first.host());
+        cluster.addNameServer(first.host());
         first.start();
         servers.awaitGroup(
                 "the first broker is master", 120, view -> view.master().isPresent());

@@ -12,7 +12,6 @@ import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +23,6 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds to a producer what the measurement of a failover needs: a push consumer with its own connections, and control over the phase of
@@ -40,9 +38,9 @@ final class ClientWatch {
     private final SendOptions options;
     private final long refreshIntervalMs;
     private final List<MQClientInstance> clients = new ArrayList<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
     private final AtomicReference<String> master = new AtomicReference<>("");
-    private @Nullable Future<?> refreshes;
+    private final List<Future<?>> refreshes = new ArrayList<>();
 
     /** @param producer not started yet */
     ClientWatch(DefaultMQProducer producer, SendOptions options) {
@@ -69,9 +67,28 @@ final class ClientWatch {
 
     /** Refreshes the routes now, after this delay, and from then on at the client's interval. Reports {@code ROUTE master}. */
     void refresh(long nextMs) {
-        refreshRoutes();
+        clients.forEach(ClientWatch::refreshRoutes);
         scheduleRefreshes(Math.min(nextMs, refreshIntervalMs));
         CommandReport.line("ROUTE " + clients.get(0).findBrokerAddressInPublish(options.watch()));
+    }
+
+    /** Moves both clients to the name server on this host, if there is one. Their own choice is random. */
+    void preferNameServer(String host) {
+        List<String> addresses = List.of(producer.getNamesrvAddr().split(";"));
+        if (addresses.stream().noneMatch(address -> address.startsWith(host + ":"))) {
+            return;
+        }
+        for (MQClientInstance client : clients) {
+            AtomicReference<?> chosen =
+                    (AtomicReference<?>) field(client.getMQClientAPIImpl().getRemotingClient(), "namesrvAddrChoosed");
+            for (int i = 0;
+                    i < addresses.size() && !String.valueOf(chosen.get()).startsWith(host + ":");
+                    i++) {
+                // The client then takes the next one of its list.
+                chosen.set(null);
+                refreshRoutes(client);
+            }
+        }
     }
 
     void onResponse(SendResult result) {
@@ -84,29 +101,39 @@ final class ClientWatch {
         }
     }
 
+    /** Uses each client's own timer, where a refresh waits behind a heartbeat to a lost machine. */
     private void scheduleRefreshes(long firstMs) {
-        if (refreshes != null) {
-            refreshes.cancel(false);
+        refreshes.forEach(refresh -> refresh.cancel(false));
+        refreshes.clear();
+        for (MQClientInstance client : clients) {
+            ScheduledExecutorService timer = (ScheduledExecutorService) field(client, "scheduledExecutorService");
+            refreshes.add(timer.scheduleAtFixedRate(
+                    () -> refreshRoutes(client), firstMs, refreshIntervalMs, TimeUnit.MILLISECONDS));
         }
-        refreshes = timer.scheduleAtFixedRate(this::refreshRoutes, firstMs, refreshIntervalMs, TimeUnit.MILLISECONDS);
     }
 
-    private void refreshRoutes() {
-        for (MQClientInstance client : clients) {
-            try {
-                client.updateTopicRouteInfoFromNameServer();
-            } catch (IllegalStateException nameServerIsSilent) {
-                // RocketMQ's own timer continues too.
-                CommandReport.line("RETRY " + nameServerIsSilent);
-            }
+    private static void refreshRoutes(MQClientInstance client) {
+        try {
+            client.updateTopicRouteInfoFromNameServer();
+        } catch (IllegalStateException nameServerIsSilent) {
+            // RocketMQ's own timer continues too.
+            CommandReport.line("RETRY " + nameServerIsSilent);
+        }
+    }
+
+    private static Object field(Object owner, String name) {
+        try {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of the client has no field " + name, e);
         }
     }
 
     /** RocketMQ offers no listener for a producer's connections. */
-    private void reportConnections(Object remotingClient) throws ReflectiveOperationException {
-        Field field = remotingClient.getClass().getDeclaredField("bootstrap");
-        field.setAccessible(true);
-        Bootstrap bootstrap = (Bootstrap) field.get(remotingClient);
+    private void reportConnections(Object remotingClient) {
+        Bootstrap bootstrap = (Bootstrap) field(remotingClient, "bootstrap");
         ChannelHandler original = bootstrap.config().handler();
         bootstrap.handler(new ChannelInitializer<Channel>() {
             @Override
@@ -120,7 +147,7 @@ final class ClientWatch {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             if (context.channel().remoteAddress() instanceof InetSocketAddress peer
-                    && !producer.getNamesrvAddr().endsWith(":" + peer.getPort())) {
+                    && !(producer.getNamesrvAddr() + ";").contains(":" + peer.getPort() + ";")) {
                 CommandReport.line("OPENED " + System.currentTimeMillis() + " " + peer);
                 context.channel()
                         .closeFuture()

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * {@code send NAMESRV TOPIC KEY_PREFIX [NAME=VALUE...]}: sends numbered messages with a default producer, changed by
  * {@link SendOptions}. A send that finds all callers busy is not made, and is reported as {@code BUSY time}.
  *
- * <p>The input line {@code RATE n} changes the rate. {@code REFRESH ms} goes to {@link ClientWatch#refresh}.
+ * <p>The input line {@code RATE n} changes the rate. {@code REFRESH ms} and {@code PREFER host} go to {@link ClientWatch}.
  */
 @NullMarked
 public final class SendCommand {
@@ -100,7 +100,8 @@ public final class SendCommand {
             switch (words[0]) {
                 case "RATE" -> rate = Integer.parseInt(words[1]);
                 case "REFRESH" -> watch.orElseThrow().refresh(Long.parseLong(words[1]));
-                default -> throw new IllegalArgumentException("expected RATE or REFRESH, not " + line);
+                case "PREFER" -> watch.orElseThrow().preferNameServer(words[1]);
+                default -> throw new IllegalArgumentException("expected RATE, REFRESH or PREFER, not " + line);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
@@ -44,7 +45,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -137,11 +137,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public LogPosition position() {
-        List<EpochEntry> epochs = replication.getEpochEntries();
-        EpochEntry last = epochs.isEmpty() ? null : epochs.get(epochs.size() - 1);
+        Optional<EpochHistory.Start> newest = replication.newestEpoch();
         return new LogPosition(
-                last == null ? -1 : last.getEpoch(),
-                last == null ? 0 : last.getStartOffset(),
+                newest.map(EpochHistory.Start::epoch).orElse(-1),
+                newest.map(EpochHistory.Start::offset).orElse(0L),
                 end(),
                 store.getConfirmOffset());
     }

@@ -288,7 +288,9 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + HA_CLIENT,
                             "init connectMaster changeCurrentState run shutdown wakeup waitForRunning"),
-                    overrides(ROCKETMQ + "store/ha/autoswitch/EpochFileCache", "appendEntry"),
+                    overrides(
+                            ROCKETMQ + "store/ha/autoswitch/EpochFileCache",
+                            "appendEntry initCacheFromFile initCacheFromEntries truncateSuffixByEpoch truncateSuffixByOffset"),
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
                     overrides(
                             ROCKETMQ + STORE_CONFIG,

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
@@ -250,6 +251,11 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** Exists once the store is loaded. */
     public AckWatermark ackWatermark() {
         return preparation.ackWatermark();
+    }
+
+    /** Never waits for the disk, unlike {@link #getEpochEntries}. */
+    public Optional<EpochHistory.Start> newestEpoch() {
+        return epochs.newest();
     }
 
     /** The effective rule. An operator can change the minimum at any time. */

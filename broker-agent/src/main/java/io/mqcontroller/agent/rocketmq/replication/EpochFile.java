@@ -17,8 +17,47 @@ final class EpochFile extends EpochFileCache {
     /** From the last handshake, until the next epoch begins. */
     private volatile List<EpochHistory.Start> mastersEpochs = List.of();
 
+    private volatile Optional<EpochHistory.Start> newest = Optional.empty();
+
     EpochFile(String path) {
         super(path);
+    }
+
+    /**
+     * The newest epoch after the last finished change. Never blocks. RocketMQ's getters wait while the file is written, and that write
+     * waits for the directory sync of any metadata file, because both lock {@code MixAll}.
+     */
+    Optional<EpochHistory.Start> newest() {
+        return newest;
+    }
+
+    private synchronized void publishNewest() {
+        newest = Optional.ofNullable(lastEntry()).map(EpochFile::start);
+    }
+
+    @Override
+    public boolean initCacheFromFile() {
+        boolean read = super.initCacheFromFile();
+        publishNewest();
+        return read;
+    }
+
+    @Override
+    public void initCacheFromEntries(List<EpochEntry> entries) {
+        super.initCacheFromEntries(entries);
+        publishNewest();
+    }
+
+    @Override
+    public void truncateSuffixByEpoch(int epoch) {
+        super.truncateSuffixByEpoch(epoch);
+        publishNewest();
+    }
+
+    @Override
+    public void truncateSuffixByOffset(long offset) {
+        super.truncateSuffixByOffset(offset);
+        publishNewest();
     }
 
     @Override

@@ -2,11 +2,18 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests what RocketMQ makes of the epoch file: where the log of an old master, with 50 bytes that no other replica has,
@@ -43,5 +50,50 @@ class EpochFileTest {
         EpochFileCache successor = log(EpochFile.begin(first, new EpochEntry(2, 0)), 300);
         assertEquals(0, log(first, 70).findConsistentPoint(successor));
         assertEquals(2, successor.findEpochEntryByOffset(0).getEpoch(), "what slaves are sent");
+    }
+
+    @Test
+    void theNewestEpochFollowsEachChange(@TempDir Path directory) {
+        String path = directory.resolve("epochs").toString();
+        new EpochFile(path).initCacheFromEntries(BOTH);
+        EpochFile file = new EpochFile(path);
+        file.initCacheFromFile();
+        assertEquals(5, file.newest().orElseThrow().epoch());
+        file.appendEntry(new EpochEntry(6, 200));
+        assertEquals(6, file.newest().orElseThrow().epoch());
+        file.truncateSuffixByEpoch(5);
+        assertEquals(4, file.newest().orElseThrow().epoch());
+        file.truncateSuffixByOffset(0);
+        assertEquals(Optional.empty(), file.newest());
+    }
+
+    @Test
+    void theNewestEpochIsKnownWhileTheFileIsWritten(@TempDir Path directory) throws Exception {
+        EpochFile file = new EpochFile(directory.resolve("epochs").toString());
+        file.initCacheFromEntries(BOTH);
+        CompletableFuture<Void> writing = new CompletableFuture<>();
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+        // RocketMQ reads the entry under the lock under which it writes the file.
+        EpochEntry slow = new EpochEntry(6, 200) {
+            @Override
+            public int getEpoch() {
+                writing.complete(null);
+                disk.join();
+                return super.getEpoch();
+            }
+        };
+        Thread writer = new Thread(() -> file.initCacheFromEntries(List.of(slow)));
+        writer.start();
+        try {
+            writing.get(30, TimeUnit.SECONDS);
+            assertEquals(
+                    5,
+                    assertTimeoutPreemptively(Duration.ofSeconds(30), file::newest)
+                            .orElseThrow()
+                            .epoch());
+        } finally {
+            disk.complete(null);
+            writer.join();
+        }
     }
 }

@@ -1,4 +1,5 @@
 # The recommended settings of docs/guarantees.md, for nodes in three zones. Give this file before your own.
+# Set broker.configuration.failUnconfirmedSends there too. It changes what producers see, so an upgrade does not turn it on.
 broker:
   replicas: 3
   configuration:

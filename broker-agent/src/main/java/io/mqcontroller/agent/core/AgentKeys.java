@@ -70,6 +70,12 @@ public final class AgentKeys {
             LOCAL,
             "Whether the companion kills a hung master after the failover, [if that helps](brokers.md#a-hung-master).");
 
+    public static final Setting<Boolean> FAIL_UNCONFIRMED_SENDS = OWN.add(
+            "failUnconfirmedSends",
+            ValueType.flag(),
+            "false",
+            LOCAL,
+            "Whether an [unconfirmed send](guarantees.md#unconfirmed-sends) gets an error instead of a status such as `FLUSH_SLAVE_TIMEOUT`.");
     public static final Setting<Boolean> RESEND_TRUNCATED = OWN.add(
             "resendTruncatedMessages",
             ValueType.flag(),

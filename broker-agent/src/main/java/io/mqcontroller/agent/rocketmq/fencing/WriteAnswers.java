@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import java.util.Optional;
 import io.mqcontroller.agent.core.CommitRule;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,6 +16,10 @@ public final class WriteAnswers {
     /** Begins with RocketMQ's own words. Other agents recognize it, so it must not change. */
     private static final String OVERLOADED =
             "broker busy: the request cannot be served before its client gives up; nothing was stored";
+
+    /** Other agents recognize this too. */
+    private static final String TIMED_OUT =
+            "the request may or may not be stored: the master and its in-sync replicas did not finish it in time";
 
     private WriteAnswers() {}
 
@@ -89,18 +94,34 @@ public final class WriteAnswers {
 
     /** The response to a request that has begun, shortly before its client would give up. */
     public static RemotingCommand timedOut(RemotingCommand request) {
-        return answer(
-                request,
-                ResponseCode.SYSTEM_ERROR,
-                "the request may or may not be stored: the master and its in-sync replicas did not finish it in time");
+        return answer(request, ResponseCode.SYSTEM_ERROR, TIMED_OUT);
+    }
+
+    /** Turns a status that clients return like a success into an error. A forwarder does not repeat the send after that error. */
+    public static void failIfUnconfirmed(RemotingCommand response) {
+        unconfirmedStatus(response.getCode()).ifPresent(status -> {
+            response.setCode(ResponseCode.SYSTEM_ERROR);
+            response.setRemark(TIMED_OUT + " (" + status + ")");
+        });
+    }
+
+    /** Whether it is the error of {@link #timedOut} or {@link #failIfUnconfirmed}, from any broker. */
+    public static boolean isTimeout(RemotingCommand response) {
+        return response.getRemark() != null && response.getRemark().startsWith(TIMED_OUT);
+    }
+
+    private static Optional<String> unconfirmedStatus(int code) {
+        return switch (code) {
+            case ResponseCode.FLUSH_DISK_TIMEOUT -> Optional.of("FLUSH_DISK_TIMEOUT");
+            case ResponseCode.FLUSH_SLAVE_TIMEOUT -> Optional.of("FLUSH_SLAVE_TIMEOUT");
+            case ResponseCode.SLAVE_NOT_AVAILABLE -> Optional.of("SLAVE_NOT_AVAILABLE");
+            default -> Optional.empty();
+        };
     }
 
     /** Whether a client learns from an answer with this code that its message is stored. */
     static boolean promises(int code) {
-        return code == ResponseCode.SUCCESS
-                || code == ResponseCode.FLUSH_DISK_TIMEOUT
-                || code == ResponseCode.FLUSH_SLAVE_TIMEOUT
-                || code == ResponseCode.SLAVE_NOT_AVAILABLE;
+        return code == ResponseCode.SUCCESS || unconfirmedStatus(code).isPresent();
     }
 
     private static RemotingCommand answer(RemotingCommand request, int code, String remark) {

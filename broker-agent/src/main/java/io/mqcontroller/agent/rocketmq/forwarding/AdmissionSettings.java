@@ -9,9 +9,9 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.NullMarked;
 
-/** Derives the limits of the {@link AdmissionQueue} from RocketMQ's keys. */
+/** Derives the limits of the {@link AdmissionQueue}, and its responses, from the broker's keys. */
 @NullMarked
-public record AdmissionSettings(BrokerConfig broker, MessageStoreConfig store) {
+public record AdmissionSettings(BrokerConfig broker, MessageStoreConfig store, boolean failsUnconfirmedSends) {
     private static final int DEFAULT_SYNC_FLUSH_TIMEOUT_MS = 5_000;
 
     /** How long RocketMQ's clients wait for a response. A poll adds its own waiting time. */

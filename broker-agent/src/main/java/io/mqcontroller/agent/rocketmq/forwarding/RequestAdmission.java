@@ -159,7 +159,12 @@ public final class RequestAdmission {
     private void onResponse(Call call, RemotingCommand response) {
         call.markAnswered();
         if (call.arrival().kind() == RequestKind.SEND) {
-            call.countIn(sends, SendCounter.outcomeOf(response), response.getRemark());
+            SendOutcome outcome = WriteAnswers.isTimeout(response) ? SendOutcome.LATE : SendCounter.outcomeOf(response);
+            call.countIn(sends, outcome, response.getRemark());
+            // Both ends of a forwarded send do this, because either may be an older agent.
+            if (outcome != SendOutcome.ACKNOWLEDGED && settings.failsUnconfirmedSends()) {
+                WriteAnswers.failIfUnconfirmed(response);
+            }
         }
         boolean failedSend =
                 response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();

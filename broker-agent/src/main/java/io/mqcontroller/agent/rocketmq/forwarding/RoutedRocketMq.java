@@ -15,7 +15,8 @@ public record RoutedRocketMq(
         Supplier<String> address,
         Supplier<CommitRule> rule,
         Staleness staleness,
-        Supplier<Optional<String>> otherMaster)
+        Supplier<Optional<String>> otherMaster,
+        boolean failsUnconfirmedSends)
         implements RoutedBroker {
     @Override
     public String ownAddress() {
@@ -29,7 +30,7 @@ public record RoutedRocketMq(
 
     @Override
     public AdmissionSettings admissionSettings() {
-        return new AdmissionSettings(broker.getBrokerConfig(), broker.getMessageStoreConfig());
+        return new AdmissionSettings(broker.getBrokerConfig(), broker.getMessageStoreConfig(), failsUnconfirmedSends);
     }
 
     @Override

@@ -51,6 +51,15 @@ class RequestAdmissionTest extends RoutingFixture {
     }
 
     @Test
+    void byDefaultAnUnconfirmedSendKeepsItsStatus() throws Exception {
+        respondsHere = false;
+        arrive(send("a"));
+        WriteAnswers.send(client, next(servedHere), RemotingCommand.createResponseCommand(ResponseCode.FLUSH_SLAVE_TIMEOUT, null));
+
+        assertEquals(ResponseCode.FLUSH_SLAVE_TIMEOUT, next(responses).getCode());
+    }
+
+    @Test
     void aLongerSlaveTimeoutMovesTheDeadline() throws Exception {
         storeConfig.setSlaveTimeout(10_000);
         respondsHere = false;

@@ -166,7 +166,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
 
     @Override
     public AdmissionSettings admissionSettings() {
-        return new AdmissionSettings(config, storeConfig);
+        return new AdmissionSettings(config, storeConfig, false);
     }
 
     @Override

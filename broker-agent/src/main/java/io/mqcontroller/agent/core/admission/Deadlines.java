@@ -19,6 +19,9 @@ public final class Deadlines {
 
     private static final int MAX_REMEMBERED = 65_536;
 
+    /** Says when the response is due, and whether that is the time of an earlier attempt. */
+    public record Deadline(long atMs, boolean ofRetry) {}
+
     private record Failure(long deadlineMs, long retriedUntilMs) {}
 
     private final Map<String, Failure> failures = new LinkedHashMap<>();
@@ -29,21 +32,14 @@ public final class Deadlines {
     }
 
     /** @param message identifies a message across its attempts; called only while retries are expected */
-    public long ofSend(Supplier<Optional<String>> message, long clientTimeoutMs, long nowMs) {
+    public Deadline ofSend(Supplier<Optional<String>> message, long clientTimeoutMs, long nowMs) {
         forgetOld(nowMs);
         Failure last =
                 failures.isEmpty() ? null : message.get().map(failures::remove).orElse(null);
-        return last != null && nowMs < last.retriedUntilMs() ? last.deadlineMs() : nowMs + budgetMs(clientTimeoutMs);
+        return last != null && nowMs < last.retriedUntilMs() ? new Deadline(last.deadlineMs(), true) : new Deadline(nowMs + budgetMs(clientTimeoutMs), false);
     }
 
-    /** Whether {@link #ofSend} would continue an earlier attempt. */
-    public boolean isRetry(Supplier<Optional<String>> message, long nowMs) {
-        return !failures.isEmpty()
-                && message.get()
-                        .map(failures::get)
-                        .filter(last -> nowMs < last.retriedUntilMs())
-                        .isPresent();
-    }
+    
 
     /** A client retries immediately. The same message after a pause, or after the client's timeout, is a new send. */
     public void onFailure(String message, long deadlineMs, long nowMs) {

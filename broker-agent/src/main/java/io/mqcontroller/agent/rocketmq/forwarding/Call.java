@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.admission.ClientRequest;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
@@ -31,8 +32,7 @@ final class Call implements ClientRequest {
     private volatile boolean answered;
     private final AtomicBoolean counted = new AtomicBoolean();
 
-    /** Says when the response is due, and whether that is the time of an earlier attempt. */
-    record Deadline(long atMs, boolean ofRetry) {}
+    
 
     /**
      * @param processing RocketMQ's task, which authenticates the request and calls its processor; it may run again

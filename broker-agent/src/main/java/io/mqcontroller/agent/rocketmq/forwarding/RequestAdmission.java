@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
@@ -144,16 +145,15 @@ public final class RequestAdmission {
         report(() -> queue.onArrival(call));
     }
 
-    private synchronized Call.Deadline assignDeadline(Call.Arrival arrival) {
+    private synchronized Deadline assignDeadline(Call.Arrival arrival) {
         long timeoutMs =
                 settings.clientTimeoutMs(arrival.kind(), arrival.request().getCode());
         long arrivedMs = nowMs.getAsLong();
         if (!arrival.isOwnSend()) {
             long leftMs = Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
-            return new Call.Deadline(arrivedMs + leftMs, false);
+            return new Deadline(arrivedMs + leftMs, false);
         }
-        boolean retry = deadlines.isRetry(arrival::messageId, arrivedMs);
-        return new Call.Deadline(deadlines.ofSend(arrival::messageId, timeoutMs, arrivedMs), retry);
+        return deadlines.ofSend(arrival::messageId, timeoutMs, arrivedMs);
     }
 
     private void onResponse(Call call, RemotingCommand response) {

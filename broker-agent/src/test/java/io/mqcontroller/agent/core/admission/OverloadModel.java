@@ -155,7 +155,7 @@ final class OverloadModel {
 
     private void arrive(Attempt attempt) {
         String id = Long.toString(attempt.beganMs());
-        long deadlineMs = deadlines.ofSend(() -> Optional.of(id), plan.assumedTimeoutMs(), nowMs);
+        long deadlineMs = deadlines.ofSend(() -> Optional.of(id), plan.assumedTimeoutMs(), nowMs).atMs();
         former.onArrival(new Send(attempt, ClientRequest.Origin.CLIENT, deadlineMs, stored -> {
             if (!stored) {
                 deadlines.onFailure(id, deadlineMs, nowMs);

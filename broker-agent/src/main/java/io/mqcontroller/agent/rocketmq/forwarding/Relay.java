@@ -236,6 +236,10 @@ final class Relay {
         entry.result().complete(Optional.of(relayed(response, master)));
     }
 
+    static boolean isFromMaster(RemotingCommand response) {
+        return !RequestKind.field(response, RELAYED_FIELD).isEmpty();
+    }
+
     private static RemotingCommand relayed(RemotingCommand response, String master) {
         RemotingCommand relayed = RemotingCommand.createResponseCommand(response.getCode(), response.getRemark());
         relayed.setExtFields(response.getExtFields());

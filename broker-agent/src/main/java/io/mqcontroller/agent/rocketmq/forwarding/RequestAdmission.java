@@ -239,9 +239,13 @@ public final class RequestAdmission {
             report(() -> queue.onNotTaken(call));
             return;
         }
+        // A timeout, or a client that has gone, shows no master.
+        boolean fromMaster = Relay.isFromMaster(response.get());
         call.respond(response.get());
         report(() -> {
-            queue.onOutageEnd();
+            if (fromMaster) {
+                queue.onOutageEnd();
+            }
             queue.onFinished(call);
         });
     }

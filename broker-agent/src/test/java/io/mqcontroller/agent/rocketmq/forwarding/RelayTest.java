@@ -126,6 +126,29 @@ class RelayTest extends RoutingFixture {
     }
 
     @Test
+    void onlyAMastersResponseEndsTheImmediateRejections() throws Exception {
+        arrive(send());
+        nowMs.set(Relay.HOLD_MS);
+        assertEquals(REFUSED, next(responses).getCode());
+        follow(true);
+
+        arrive(send());
+        next(forwarded).response().completeExceptionally(new TimeoutException());
+        assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
+        arrive(send());
+        next(forwarded).respond(REFUSED);
+        assertEquals(REFUSED, next(responses).getCode());
+
+        arrive(send());
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        next(responses);
+        arrive(send());
+        next(forwarded).respond(REFUSED);
+        nextRetry().respond(ResponseCode.SUCCESS);
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+    }
+
+    @Test
     void aMasterThatNeverBeginsIsNotAwaitedLongerThanAClientWaits() throws Exception {
         follow(true);
         arrive(send());

@@ -5,7 +5,7 @@ import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.process.BrokerCompanion;
-import io.mqcontroller.agent.rocketmq.process.ClientConnections;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientConnections;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.process;
+package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,6 +1,5 @@
-package io.mqcontroller.agent.rocketmq.process;
+package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

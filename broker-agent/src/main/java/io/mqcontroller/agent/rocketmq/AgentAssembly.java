@@ -194,6 +194,7 @@ final class AgentAssembly {
                         new Staleness(this::status, roles, tables),
                         this::otherMaster,
                         config.get(AgentKeys.FAIL_UNCONFIRMED_SENDS)),
+                ports.connections(),
                 writes::mayBegin,
                 ProxyForwarder.of(broker.getNettyClientConfig(), names),
                 config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS),

@@ -54,7 +54,7 @@ final class PortHandover {
         store = Path.of(broker.getMessageStoreConfig().getStorePathRootDir());
     }
 
-    RequestPipeline connections() {
+    ClientConnections connections() {
         return connections;
     }
 

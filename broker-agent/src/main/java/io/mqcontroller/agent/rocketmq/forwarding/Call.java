@@ -50,6 +50,10 @@ final class Call implements ClientRequest {
                     .map(id -> client.substring(0, client.lastIndexOf(':') + 1) + id);
         }
 
+        boolean isProducersSend() {
+            return kind == RequestKind.SEND && request.getCode() != RequestCode.CONSUMER_SEND_MSG_BACK;
+        }
+
         /** Whether it is a send that comes from its client's own loop of retries. */
         boolean isOwnSend() {
             return kind == RequestKind.SEND && !ProxyForwarder.isForwarded(request);
@@ -103,7 +107,7 @@ final class Call implements ClientRequest {
     /** Counts the first outcome of a producer's send. A message fails once, however often its client retries it. */
     void countIn(SendCounter sends, SendOutcome outcome, @Nullable String remark) {
         if (arrival.isOwnSend()
-                && request().getCode() != RequestCode.CONSUMER_SEND_MSG_BACK
+                && arrival.isProducersSend()
                 && counted.compareAndSet(false, true)) {
             SendOutcome seen = outcome != SendOutcome.INVALID && isAbandoned() ? SendOutcome.ABANDONED : outcome;
             if (!seen.isFailure() || !deadline.ofRetry()) {

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import org.jspecify.annotations.Nullable;
+import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,7 +19,7 @@ import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 
-/** Tracks a broker's listening sockets and the use of its connections, so that a stop knows which clients to wait for. Any thread. */
+/** Tracks a broker's listening sockets and the use of its connections, for a switchover and a stop. For any thread. */
 @NullMarked
 public final class ClientConnections implements RequestPipeline {
     /** Clients refresh their routes every 30 s. */
@@ -26,7 +28,9 @@ public final class ClientConnections implements RequestPipeline {
     /** A producer has left when it is silent for this many times its longest pause. */
     private static final int SILENT_PAUSES = 3;
 
-    private static final Set<Integer> SENDS = Set.copyOf(RequestKind.SEND.codes());
+    /** After a reset, the Java clients 5.4.0 to 5.5.1 leave hundreds of connections open that they never use again. */
+    private static final long ACTIVE_PRODUCER_MS = 15_000;
+
     private static final Set<Integer> OF_APPLICATIONS = Set.copyOf(RequestKind.codesOf(EnumSet.of(
             RequestKind.SEND,
             RequestKind.OTHER_WRITE,
@@ -50,7 +54,21 @@ public final class ClientConnections implements RequestPipeline {
 
     @Override
     public void execute(ChannelHandlerContext ctx, RemotingCommand request) {
-        usageOf(ctx.channel()).onRequest(request.getCode(), nowMs.getAsLong());
+        usageOf(ctx.channel()).onRequest(request.getCode());
+    }
+
+    /** Takes a producer's send once it is authenticated, so that no other client can delay a switchover. */
+    void onSend(ChannelHandlerContext client) {
+        usageOf(client.channel()).onSend(client, nowMs.getAsLong());
+    }
+
+    List<ChannelHandlerContext> activeProducers() {
+        long sinceMs = nowMs.getAsLong() - ACTIVE_PRODUCER_MS;
+        return connections.values().stream().flatMap(usage -> usage.senderAfter(sinceMs).stream()).toList();
+    }
+
+    boolean haveProducersTheirResponses() {
+        return select(Usage::hasSent).stream().allMatch(CallsInFlight::hasWrittenResponses);
     }
 
     private Usage usageOf(Channel channel) {
@@ -109,18 +127,29 @@ public final class ClientConnections implements RequestPipeline {
     private static final class Usage {
         private boolean agent;
         private boolean application;
-        private long sends;
+        private @Nullable ChannelHandlerContext sender;
+ private long sends;
         private long sentMs;
         private long longestPauseMs;
 
-        synchronized void onRequest(int code, long nowMs) {
+        synchronized void onRequest(int code) {
             agent = agent || AgentRequest.isReserved(code);
             application = application || OF_APPLICATIONS.contains(code);
-            if (SENDS.contains(code)) {
+            }
+
+ synchronized void onSend(ChannelHandlerContext client, long nowMs) {
+ sender = client;
                 longestPauseMs = sends == 0 ? 0 : Math.max(longestPauseMs, nowMs - sentMs);
                 sends++;
                 sentMs = nowMs;
-            }
+        }
+
+        synchronized Optional<ChannelHandlerContext> senderAfter(long timeMs) {
+            return sentMs > timeMs ? Optional.ofNullable(sender) : Optional.empty();
+        }
+
+        synchronized boolean hasSent() {
+            return sends > 0;
         }
 
         synchronized boolean isApplication() {
@@ -128,7 +157,7 @@ public final class ClientConnections implements RequestPipeline {
         }
 
         synchronized boolean isProducer() {
-            return isApplication() && sends > 0;
+            return isApplication() && hasSent();
         }
 
         /** Silence shows a new route only if the producer has a known pace, and kept it beyond the role change. */

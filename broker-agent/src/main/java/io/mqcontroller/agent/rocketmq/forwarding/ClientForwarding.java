@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import java.util.stream.Stream;
 import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.runtime.BrokerAgent;
@@ -41,6 +42,7 @@ public final class ClientForwarding {
     private final Relay relay;
     private final RequestAdmission admission;
     private final ClientSessions sessions;
+ private final ClientConnections connections;
     private final ScheduledExecutorService sweeper =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-long-polls"));
 
@@ -54,8 +56,9 @@ public final class ClientForwarding {
      * @param nowMs a monotonic clock
      */
     public ClientForwarding(
-            RoutedBroker broker, BooleanSupplier hasPermit, Forwarder forwarder, long relayMs, LongSupplier nowMs) {
+            RoutedBroker broker, ClientConnections connections, BooleanSupplier hasPermit, Forwarder forwarder, long relayMs, LongSupplier nowMs) {
         this.broker = broker;
+ this.connections = connections;
         this.hasPermit = hasPermit;
         this.relayMs = relayMs;
         this.nowMs = nowMs;
@@ -87,7 +90,7 @@ public final class ClientForwarding {
     }
 
     void onSend(ChannelHandlerContext client) {
-        sessions.onSend(client, nowMs.getAsLong());
+        connections.onSend(client);
     }
 
     CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write) {
@@ -151,17 +154,13 @@ public final class ClientForwarding {
             return CompletableFuture.completedFuture(null);
         }
         long othersUntilMs = nowMs.getAsLong() + Preconnection.OTHERS_WITHIN_MS;
-        return new Preconnection(
-                        forwarder,
-                        sessions.clients(nowMs.getAsLong(), () -> nowMs.getAsLong() < othersUntilMs),
-                        successorAddress,
-                        sweeper)
-                .start();
+        Stream<ChannelHandlerContext> clients = Stream.concat(connections.activeProducers().stream(), sessions.clients().stream().takeWhile(other -> nowMs.getAsLong() < othersUntilMs));
+        return new Preconnection(forwarder, clients.iterator(), successorAddress, sweeper).start();
     }
 
     /** Whether each send that this broker has stored has its response in the socket. A response needs the permit until then. */
     public boolean hasAnsweredStoredSends() {
-        return !admission.isServingSends() && sessions.haveProducersTheirResponses();
+        return !admission.isServingSends() && connections.haveProducersTheirResponses();
     }
 
     /** To be called when the agent learns of an election, before the role switch. Does not wait. */

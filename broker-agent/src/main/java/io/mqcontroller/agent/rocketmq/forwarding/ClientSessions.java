@@ -38,8 +38,7 @@ final class ClientSessions {
 
     private static final long MAX_REST_MS = 250;
 
-    /** After a reset, the Java clients 5.4.0 to 5.5.1 leave hundreds of connections open that they never use again. */
-    private static final long ACTIVE_PRODUCER_MS = 15_000;
+    
 
     private final Relay relay;
     private final IntSupplier waitingSends;
@@ -48,9 +47,7 @@ final class ClientSessions {
     private final Semaphore copySlots = new Semaphore(MAX_CONCURRENT_COPIES);
     private final Map<Channel, Heartbeat> heartbeats = new ConcurrentHashMap<>();
 
-    private final Map<Channel, LastSend> producers = new ConcurrentHashMap<>();
-
-    private record LastSend(ChannelHandlerContext client, long atMs) {}
+    
 
     /** @param group the first of the client's consumer groups; empty for a producer */
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request, String group) {}
@@ -60,28 +57,9 @@ final class ClientSessions {
         this.relay = relay;
     }
 
-    /** A producer can send long before its first heartbeat. */
-    void onSend(ChannelHandlerContext client, long nowMs) {
-        Channel channel = client.channel();
-        if (producers.put(channel, new LastSend(client, nowMs)) == null) {
-            channel.closeFuture().addListener(closed -> producers.remove(channel));
-        }
-    }
-
-    /** The active producers, and then other clients for as long as they are wanted. */
-    Iterator<ChannelHandlerContext> clients(long nowMs, BooleanSupplier wantsOthers) {
-        return Stream.concat(
-                        List.copyOf(producers.values()).stream()
-                                .filter(last -> nowMs - last.atMs() < ACTIVE_PRODUCER_MS)
-                                .map(LastSend::client),
-                        List.copyOf(heartbeats.values()).stream()
-                                .map(Heartbeat::client)
-                                .takeWhile(client -> wantsOthers.getAsBoolean()))
-                .iterator();
-    }
-
-    boolean haveProducersTheirResponses() {
-        return producers.keySet().stream().allMatch(CallsInFlight::hasWrittenResponses);
+    /** The clients that have sent a heartbeat. A producer can send long before its first one. */
+    List<ChannelHandlerContext> clients() {
+        return heartbeats.values().stream().map(Heartbeat::client).toList();
     }
 
     /** Takes a heartbeat or a deregistration that this broker serves. */

@@ -208,7 +208,10 @@ public final class RequestAdmission {
     private @Nullable RemotingCommand process(Attempt attempt, ChannelHandlerContext ctx, NettyRequestProcessor local)
             throws Exception {
         Call call = attempt.decision.request();
-        if (call.type() == Type.OTHER) {
+        if (call.arrival().isProducersSend()) {
+ forwarding.onSend(ctx);
+}
+ if (call.type() == Type.OTHER) {
             return local.processRequest(ctx, call.request());
         } else if (call.isAnswered() || call.isAbandoned()) {
             if (!call.isAnswered()) {
@@ -218,8 +221,6 @@ public final class RequestAdmission {
             return null;
         } else if (attempt.decision.verdict() == Verdict.REJECT_NO_MASTER) {
             return WriteAnswers.refused(call.request());
-        } else if (call.type() == Type.SEND) {
-            forwarding.onSend(ctx);
         }
         if (attempt.decision.verdict() == Verdict.FORWARD) {
             attempt.continuesLater = true;

@@ -52,6 +52,14 @@ class ClientConnectionsTest {
         assertFalse(expectsSendsAt(11_000));
     }
 
+    @Test
+    void aSendThatFailsAuthenticationDelaysNothing() {
+        connections.execute(channel.pipeline().firstContext(), RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null));
+
+        assertEquals(List.of(), connections.activeProducers());
+        assertFalse(expectsSendsAt(11_000));
+    }
+
     private boolean expectsSendsAt(long timeMs) {
         nowMs = timeMs;
         return connections.expectsSends(ROLE_CHANGE_MS);
@@ -61,6 +69,9 @@ class ClientConnectionsTest {
         for (long timeMs : timesMs) {
             nowMs = timeMs;
             connections.execute(channel.pipeline().firstContext(), RemotingCommand.createRequestCommand(code, null));
+ if (code == RequestCode.SEND_MESSAGE_V2) {
+ connections.onSend(channel.pipeline().firstContext());
+}
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
+import java.util.Objects;
 import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.get;
 import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
 
@@ -89,15 +90,14 @@ public final class ServiceInternals {
         ((Map<?, ?>) get(Hidden.POPPED_OFFSETS, popped)).clear();
     }
 
-    /** Registers with one name server, and throws {@link IllegalStateException} if that fails. A one-way request has no result. */
-    public static Optional<RegisterBrokerResult> register(
+    /** Registers with one name server, and throws {@link IllegalStateException} if that fails. */
+    public static RegisterBrokerResult register(
             BrokerController broker,
             String nameServer,
-            boolean oneway,
+            
             RegisterBrokerRequestHeader header,
             byte[] body) {
         int timeoutMs = broker.getBrokerConfig().getRegisterBrokerTimeoutMills();
-        return Optional.ofNullable((RegisterBrokerResult) HiddenAccess.resultOf(
-                Hidden.REGISTER, broker.getBrokerOuterAPI(), nameServer, oneway, timeoutMs, header, body));
+        return (RegisterBrokerResult) Objects.requireNonNull(HiddenAccess.resultOf(Hidden.REGISTER, broker.getBrokerOuterAPI(), nameServer, /* oneway */ false, timeoutMs, header, body));
     }
 }

@@ -149,14 +149,14 @@ public final class RouteRegistration {
         byte[] body = registration.body(routes.onSending(sender, registration.routes, registration.unseenWallMs));
         boolean unchanged = sender.address().equals(completed.remove(address));
         try {
-            Optional<RegisterBrokerResult> result = deliver(address, sender, body);
+            RegisterBrokerResult result = deliver(address, sender, body);
             routes.onConfirmed(
                     registration.routes,
                     broker.getTopicConfigManager().getTopicConfigTable().keySet());
             if (unchanged || unregisterReplaced(address, sender)) {
                 completed.put(address, sender.address());
             }
-            return result;
+            return Optional.of(result);
         } catch (IllegalStateException e) {
             new BrokerLog().warn("the registration with the name server " + address + " failed", e);
         } catch (InterruptedException e) {
@@ -166,19 +166,19 @@ public final class RouteRegistration {
     }
 
     /** Prefers the companion's connection, which keeps the route if this process is killed. */
-    private Optional<RegisterBrokerResult> deliver(String nameServer, Registrant sender, byte[] body) {
+    private RegisterBrokerResult deliver(String nameServer, Registrant sender, byte[] body) {
         RegisterBrokerRequestHeader header = headerOf(sender, body);
         Optional<String> tunnel = tunnelTo.apply(nameServer);
         if (tunnel.isPresent()) {
             try {
-                return ServiceInternals.register(broker, tunnel.get(), false, header, body);
+                return ServiceInternals.register(broker, tunnel.get(), header, body);
             } catch (IllegalStateException e) {
                 if (!isCurrent(sender)) {
                     throw e;
                 }
             }
         }
-        return ServiceInternals.register(broker, nameServer, false, header, body);
+        return ServiceInternals.register(broker, nameServer, header, body);
     }
 
     /**

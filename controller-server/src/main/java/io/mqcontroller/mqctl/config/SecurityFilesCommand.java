@@ -7,6 +7,7 @@ import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.GroupLimit;
+import io.mqcontroller.proto.config.RoleUri;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.ExitCode;
 import io.mqcontroller.wire.tls.CertificateFolder;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -30,6 +32,8 @@ import picocli.CommandLine.Option;
 @NullMarked
 abstract class SecurityFilesCommand extends SessionCommand {
     private static final String AUTH = "org.apache.rocketmq.auth.";
+    private static final String ENFORCING = "-Dtls.server.mode=enforcing";
+    static final String NAME_SERVER_ENVIRONMENT = "namesrv.env";
     static final String VERIFY_SERVERS = "tls.client.authServer=true";
     static final String BROKERS_ADMIN = "admin";
 
@@ -42,6 +46,13 @@ abstract class SecurityFilesCommand extends SessionCommand {
             required = true,
             description = "The broker.conf of a group; give one for each group.")
     private List<Path> brokerFiles = List.of();
+
+    @Option(
+            names = "--require-tls",
+            negatable = true,
+            description =
+                    "Make brokers and name servers reject clients without TLS. Default: as in the existing files, or else off.")
+    private @Nullable Boolean requireTls;
 
     private final String kind;
 
@@ -111,7 +122,7 @@ abstract class SecurityFilesCommand extends SessionCommand {
         return groups;
     }
 
-    static void writeGroups(
+    void writeGroups(
             ControllerConfig cluster,
             CertificateFolder folder,
             Map<String, ConfigTemplate> groups,
@@ -177,10 +188,24 @@ abstract class SecurityFilesCommand extends SessionCommand {
         return cluster.advertised().values().stream().map(Object::toString).collect(Collectors.joining(";"));
     }
 
-    /** RocketMQ's programs take the file of TLS from a Java option only. Both systemd and a shell read this form. */
-    static void writeEnvironment(CertificateFolder folder, String directory, String file) throws IOException {
-        folder.writePrivate(
-                directory, file, "JAVA_OPT_EXT=-Dtls.config.file=" + folder.installed(directory, SETTINGS) + "\n");
+    /** RocketMQ's programs take the file and the mode of TLS from Java options only. Both systemd and a shell read this form. */
+    void writeEnvironment(CertificateFolder folder, String directory, String file) throws IOException {
+        String value = "-Dtls.config.file=" + folder.installed(directory, SETTINGS);
+        if (requireTls == null ? requiredTls(folder, directory, file) : requireTls) {
+            // A proxy in the broker's process does not read useTLS.
+            value = "\"" + value + " -Dtls.enable=true " + ENFORCING + "\"";
+        }
+        folder.writePrivate(directory, file, "JAVA_OPT_EXT=" + value + "\n");
         folder.addSettings(directory, VERIFY_SERVERS);
+    }
+
+    /** A new group follows the name servers, which all its clients use. */
+    private static boolean requiredTls(CertificateFolder folder, String directory, String file) throws IOException {
+        Optional<String> ofNameServers = folder.read(RoleUri.NAME_SERVER, NAME_SERVER_ENVIRONMENT);
+        return folder.read(directory, file)
+                .or(() -> ofNameServers)
+                .orElse("")
+                .lines()
+                .anyMatch(line -> !line.strip().startsWith("#") && line.contains(ENFORCING));
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "init",
         description = {
-            "Writes all files for a new cluster that requires TLS and authentication from its first start.",
+            "Writes all files for a new cluster that uses TLS and authentication from its first start.",
             "Each controller, each broker group, the name servers and each operator get a directory."
         })
 public final class SecurityInitCommand extends SecurityUpdateCommand {

@@ -82,7 +82,7 @@ public class SecurityUpdateCommand extends SecurityFilesCommand {
 
         // The groups come first, because a repeated run takes the brokers' secrets from their files.
         writeGroups(cluster, folder, groups, brokerKeys);
-        writeEnvironment(folder, nameServer, "namesrv.env");
+        writeEnvironment(folder, nameServer, NAME_SERVER_ENVIRONMENT);
         String users = writeOperators(folder, brokerKeys);
         boolean running = false;
         for (String directory : controllers.keySet()) {

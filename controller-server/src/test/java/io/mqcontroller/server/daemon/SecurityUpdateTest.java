@@ -92,6 +92,26 @@ class SecurityUpdateTest {
         assertTrue(text("controller-n0/users").contains("bob operator " + text("operator-bob/secret")));
     }
 
+    @Test
+    void requiredTlsStaysAndReachesNewGroupsUntilItIsTurnedOff() throws IOException {
+        String permissive = "JAVA_OPT_EXT=-Dtls.config.file=" + secured.resolve("namesrv/tls.properties") + "\n";
+        assertEquals(permissive, text("namesrv/namesrv.env"));
+
+        assertEquals(0, run("update", "--days=10", "--require-tls").exitCode());
+        assertTrue(run("update", "--days=10").text().contains("is up to date"));
+        Files.writeString(home.resolve("a.conf"), "brokerName=b\n");
+        assertEquals(0, run("add-group").exitCode());
+
+        for (String file : List.of(
+                "namesrv/namesrv.env", "group-DefaultCluster-a/broker.env", "group-DefaultCluster-b/broker.env")) {
+            assertTrue(text(file).matches("JAVA_OPT_EXT=\".* -Dtls.server.mode=enforcing\"\n"), text(file));
+        }
+
+        assertEquals(0, run("update", "--days=10", "--no-require-tls").exitCode());
+        assertEquals(permissive, text("namesrv/namesrv.env"));
+        assertFalse(text("group-DefaultCluster-b/broker.env").contains("enforcing"));
+    }
+
     private void setPeers(String peers) throws IOException {
         Files.write(
                 home.resolve("c.conf"),

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 
 /**
  * Gives a request its deadline. RocketMQ's Java client has one timeout for all attempts of a send, and closes its connection when that
- * expires. A retry therefore keeps the deadline of its first attempt.
+ * expires. A retry therefore keeps the deadline of its first attempt. The client also retries without a pause, so the broker delays
+ * the rejections of later attempts.
  */
 public final class Deadlines {
     /** The default of RocketMQ's producers. */
@@ -19,10 +20,32 @@ public final class Deadlines {
 
     private static final int MAX_REMEMBERED = 65_536;
 
-    /** Says when the response is due, and whether that is the time of an earlier attempt. */
-    public record Deadline(long atMs, boolean ofRetry) {}
+    /** A default client makes this many attempts. */
+    private static final int UNDELAYED_ATTEMPTS = 3;
 
-    private record Failure(long deadlineMs, long retriedUntilMs) {}
+    /** It doubles with each attempt. The first three delays together fit into the margin. */
+    private static final long FIRST_DELAY_MS = 50;
+
+    private static final int MAX_DOUBLINGS = 4;
+
+    /**
+     * Says when the response is due, and whether that is the time of an earlier attempt.
+     *
+     * @param attempt counts from 1
+     */
+    public record Deadline(long atMs, boolean ofRetry, long attempt, long arrivedMs) {
+        public static Deadline ofFirstAttempt(long arrivedMs, long budgetMs) {
+            return new Deadline(arrivedMs + budgetMs, false, 1, arrivedMs);
+        }
+
+        /** Immediate rejections would use up a client's retries within milliseconds, and multiply an overload. */
+        public long earliestRejectionMs() {
+            long doublings = Math.min(MAX_DOUBLINGS, attempt - UNDELAYED_ATTEMPTS - 1);
+            return doublings < 0 ? arrivedMs : arrivedMs + (FIRST_DELAY_MS << doublings);
+        }
+    }
+
+    private record Failure(Deadline deadline, long retriedUntilMs) {}
 
     private final Map<String, Failure> failures = new LinkedHashMap<>();
 
@@ -36,14 +59,19 @@ public final class Deadlines {
         forgetOld(nowMs);
         Failure last =
                 failures.isEmpty() ? null : message.get().map(failures::remove).orElse(null);
-        return last != null && nowMs < last.retriedUntilMs() ? new Deadline(last.deadlineMs(), true) : new Deadline(nowMs + budgetMs(clientTimeoutMs), false);
+        long budgetMs = budgetMs(clientTimeoutMs);
+        if (last == null || nowMs >= last.retriedUntilMs()) {
+            return Deadline.ofFirstAttempt(nowMs, budgetMs);
+        }
+        // A client that still retries after the assumed timeout has a longer one.
+        Deadline before = last.deadline();
+        boolean kept = nowMs < before.atMs() + MARGIN_MS;
+        return new Deadline(kept ? before.atMs() : nowMs + budgetMs, kept, before.attempt() + 1, nowMs);
     }
 
-    
-
-    /** A client retries immediately. The same message after a pause, or after the client's timeout, is a new send. */
-    public void onFailure(String message, long deadlineMs, long nowMs) {
-        failures.put(message, new Failure(deadlineMs, Math.min(nowMs, deadlineMs) + MARGIN_MS));
+    /** A client retries immediately. The same message after a pause is a new send. */
+    public void onFailure(String message, Deadline deadline, long nowMs) {
+        failures.put(message, new Failure(deadline, nowMs + MARGIN_MS));
         forgetOld(nowMs);
     }
 

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.admission.ClientRequest;
+import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
@@ -31,8 +31,6 @@ final class Call implements ClientRequest {
     private final long bytes;
     private volatile boolean answered;
     private final AtomicBoolean counted = new AtomicBoolean();
-
-    
 
     /**
      * @param processing RocketMQ's task, which authenticates the request and calls its processor; it may run again
@@ -87,6 +85,10 @@ final class Call implements ClientRequest {
         return arrival;
     }
 
+    Deadline deadline() {
+        return deadline;
+    }
+
     RemotingCommand request() {
         return arrival.request();
     }
@@ -106,9 +108,7 @@ final class Call implements ClientRequest {
 
     /** Counts the first outcome of a producer's send. A message fails once, however often its client retries it. */
     void countIn(SendCounter sends, SendOutcome outcome, @Nullable String remark) {
-        if (arrival.isOwnSend()
-                && arrival.isProducersSend()
-                && counted.compareAndSet(false, true)) {
+        if (arrival.isOwnSend() && arrival.isProducersSend() && counted.compareAndSet(false, true)) {
             SendOutcome seen = outcome != SendOutcome.INVALID && isAbandoned() ? SendOutcome.ABANDONED : outcome;
             if (!seen.isFailure() || !deadline.ofRetry()) {
                 sends.count(seen, remark);

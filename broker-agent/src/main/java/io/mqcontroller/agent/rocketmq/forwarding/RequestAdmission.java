@@ -1,12 +1,12 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
 import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.core.admission.ClientRequest.Type;
 import io.mqcontroller.agent.core.admission.Deadlines;
+import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.admission.Verdict;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -38,6 +39,7 @@ public final class RequestAdmission {
     private static final long HOLDING_POLL_MS = 1;
 
     private static final long IDLE_POLL_MS = 100;
+    private static final int MAX_DELAYED_REJECTIONS = 10_000;
 
     /** RocketMQ's task passes only the request on to its processor. */
     private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
@@ -49,6 +51,7 @@ public final class RequestAdmission {
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
     private final SendCounter sends = new SendCounter();
+    private final Semaphore delaySlots = new Semaphore(MAX_DELAYED_REJECTIONS);
     private final int threadCount;
     private final ExecutorService threads;
     private final Thread timer = BrokerAgent.daemons("mqagent-deadlines").newThread(AgentFailure.ifEnds(this::poll));
@@ -110,7 +113,7 @@ public final class RequestAdmission {
     }
 
     synchronized boolean isIdle() {
-        return queue.isEmpty();
+        return queue.isEmpty() && delaySlots.availablePermits() == MAX_DELAYED_REJECTIONS;
     }
 
     synchronized boolean isServingSends() {
@@ -151,7 +154,7 @@ public final class RequestAdmission {
         long arrivedMs = nowMs.getAsLong();
         if (!arrival.isOwnSend()) {
             long leftMs = Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
-            return new Deadline(arrivedMs + leftMs, false);
+            return Deadline.ofFirstAttempt(arrivedMs, leftMs);
         }
         return deadlines.ofSend(arrival::messageId, timeoutMs, arrivedMs);
     }
@@ -174,7 +177,7 @@ public final class RequestAdmission {
         }
         Optional<String> retried = failedSend ? call.arrival().messageId() : Optional.empty();
         report(() -> {
-            retried.ifPresent(message -> deadlines.onFailure(message, call.deadlineMs(), nowMs.getAsLong()));
+            retried.ifPresent(message -> deadlines.onFailure(message, call.deadline(), nowMs.getAsLong()));
             queue.onFinished(call);
         });
     }
@@ -209,9 +212,9 @@ public final class RequestAdmission {
             throws Exception {
         Call call = attempt.decision.request();
         if (call.arrival().isProducersSend()) {
- forwarding.onSend(ctx);
-}
- if (call.type() == Type.OTHER) {
+            forwarding.onSend(ctx);
+        }
+        if (call.type() == Type.OTHER) {
             return local.processRequest(ctx, call.request());
         } else if (call.isAnswered() || call.isAbandoned()) {
             if (!call.isAnswered()) {
@@ -220,7 +223,9 @@ public final class RequestAdmission {
             finish(call);
             return null;
         } else if (attempt.decision.verdict() == Verdict.REJECT_NO_MASTER) {
-            return WriteAnswers.refused(call.request());
+            reject(call, WriteAnswers.refused(call.request()));
+            finish(call);
+            return null;
         }
         if (attempt.decision.verdict() == Verdict.FORWARD) {
             attempt.continuesLater = true;
@@ -229,10 +234,12 @@ public final class RequestAdmission {
         } else if (call.type() != Type.TRANSACTION_END && forwarding.availability() == Availability.BELOW_MINIMUM) {
             takeBack(call.request());
             return null;
+        } else if (local.rejectRequest()) {
+            reject(call, WriteAnswers.overloaded(call.request()));
+            finish(call);
+            return null;
         }
-        return local.rejectRequest()
-                ? WriteAnswers.overloaded(call.request())
-                : local.processRequest(ctx, call.request());
+        return local.processRequest(ctx, call.request());
     }
 
     private void onForwarded(Call call, Optional<RemotingCommand> response) {
@@ -242,13 +249,36 @@ public final class RequestAdmission {
         }
         // A timeout, or a client that has gone, shows no master.
         boolean fromMaster = Relay.isFromMaster(response.get());
-        call.respond(response.get());
+        if (response.get().getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {
+            reject(call, response.get());
+        } else {
+            call.respond(response.get());
+        }
         report(() -> {
             if (fromMaster) {
                 queue.onOutageEnd();
             }
             queue.onFinished(call);
         });
+    }
+
+    private void reject(Call call, RemotingCommand rejection) {
+        long delayMs = call.deadline().earliestRejectionMs() - nowMs.getAsLong();
+        if (delayMs <= 0 || call.isAnswered() || !delaySlots.tryAcquire()) {
+            call.respond(rejection);
+            return;
+        }
+        // The queue's limit of bytes no longer covers the message.
+        call.request().setBody(null);
+        Runnable respond = () -> {
+            call.respond(rejection);
+            delaySlots.release();
+        };
+        try {
+            call.connection().eventLoop().schedule(respond, delayMs, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException portClosed) {
+            respond.run();
+        }
     }
 
     private void finish(Call call) {
@@ -290,11 +320,11 @@ public final class RequestAdmission {
                     // broker.
                     startProcessing(decision);
                 } else {
-                    call.respond(WriteAnswers.refused(call.request()));
+                    reject(call, WriteAnswers.refused(call.request()));
                 }
             }
-            case REJECT_TOO_FEW_REPLICAS -> call.respond(WriteAnswers.tooFewReplicas(call.request(), rule.get()));
-            case REJECT_OVERLOADED -> call.respond(WriteAnswers.overloaded(call.request()));
+            case REJECT_TOO_FEW_REPLICAS -> reject(call, WriteAnswers.tooFewReplicas(call.request(), rule.get()));
+            case REJECT_OVERLOADED -> reject(call, WriteAnswers.overloaded(call.request()));
             case TIME_OUT -> {
                 if (call.isAnsweredByDeadline()) {
                     call.countIn(sends, SendOutcome.LATE, null);
@@ -315,7 +345,7 @@ public final class RequestAdmission {
             // As RocketMQ's own kind of task, so that its limits and metrics of that queue apply.
             call.arrival().threads().submit(new RequestTask(() -> run(decision), call.connection(), call.request()));
         } catch (RejectedExecutionException full) {
-            call.respond(WriteAnswers.overloaded(call.request()));
+            reject(call, WriteAnswers.overloaded(call.request()));
             finish(call);
         }
     }

@@ -155,10 +155,10 @@ final class OverloadModel {
 
     private void arrive(Attempt attempt) {
         String id = Long.toString(attempt.beganMs());
-        long deadlineMs = deadlines.ofSend(() -> Optional.of(id), plan.assumedTimeoutMs(), nowMs).atMs();
-        former.onArrival(new Send(attempt, ClientRequest.Origin.CLIENT, deadlineMs, stored -> {
+        Deadlines.Deadline deadline = deadlines.ofSend(() -> Optional.of(id), plan.assumedTimeoutMs(), nowMs);
+        former.onArrival(new Send(attempt, ClientRequest.Origin.CLIENT, deadline.atMs(), stored -> {
             if (!stored) {
-                deadlines.onFailure(id, deadlineMs, nowMs);
+                deadlines.onFailure(id, deadline, nowMs);
             }
             at(nowMs + 1, () -> onResponse(attempt, stored));
         }));

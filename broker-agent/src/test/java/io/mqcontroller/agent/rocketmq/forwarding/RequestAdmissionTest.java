@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,8 +12,10 @@ import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -54,9 +57,37 @@ class RequestAdmissionTest extends RoutingFixture {
     void byDefaultAnUnconfirmedSendKeepsItsStatus() throws Exception {
         respondsHere = false;
         arrive(send("a"));
-        WriteAnswers.send(client, next(servedHere), RemotingCommand.createResponseCommand(ResponseCode.FLUSH_SLAVE_TIMEOUT, null));
+        WriteAnswers.send(
+                client,
+                next(servedHere),
+                RemotingCommand.createResponseCommand(ResponseCode.FLUSH_SLAVE_TIMEOUT, null));
 
         assertEquals(ResponseCode.FLUSH_SLAVE_TIMEOUT, next(responses).getCode());
+    }
+
+    @Test
+    void theFourthRejectionWaitsWithoutItsMessageAndDelaysNoOtherSend() throws Exception {
+        EmbeddedChannel channel = (EmbeddedChannel) client.channel();
+        channel.freezeTime();
+        rule = new CommitRule(1, Set.of(1L), 1, 2);
+        for (int attempt = 1; attempt <= 3; attempt++) {
+            assertEquals(REFUSED, codeFor(send("a")));
+        }
+        RemotingCommand fourth = send("a");
+        fourth.setBody(new byte[1]);
+
+        arrive(fourth);
+
+        assertEquals(arrive(send("b")).getOpaque(), next(responses).getOpaque());
+        assertNull(fourth.getBody());
+        assertFalse(forwarding.admission().isIdle() || CallsInFlight.isIdle(channel));
+
+        channel.advanceTimeBy(50, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+        assertEquals(fourth.getOpaque(), next(responses).getOpaque());
+        assertTrue(forwarding.admission().isIdle());
+        rule = new CommitRule(1, Set.of(1L, 2L), 2, 2);
+        assertEquals(ResponseCode.SUCCESS, codeFor(send("a")));
     }
 
     @Test

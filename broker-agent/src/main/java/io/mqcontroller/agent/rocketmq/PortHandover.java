@@ -2,10 +2,10 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.companion.Companion;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientConnections;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.process.BrokerCompanion;
-import io.mqcontroller.agent.rocketmq.forwarding.ClientConnections;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.RemotingServer;
-import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.jspecify.annotations.NullMarked;
 
 /**

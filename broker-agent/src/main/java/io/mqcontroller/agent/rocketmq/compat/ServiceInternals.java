@@ -1,12 +1,11 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
-import java.util.Objects;
 import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.get;
 import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Queue;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
@@ -92,12 +91,10 @@ public final class ServiceInternals {
 
     /** Registers with one name server, and throws {@link IllegalStateException} if that fails. */
     public static RegisterBrokerResult register(
-            BrokerController broker,
-            String nameServer,
-            
-            RegisterBrokerRequestHeader header,
-            byte[] body) {
+            BrokerController broker, String nameServer, RegisterBrokerRequestHeader header, byte[] body) {
+
         int timeoutMs = broker.getBrokerConfig().getRegisterBrokerTimeoutMills();
-        return (RegisterBrokerResult) Objects.requireNonNull(HiddenAccess.resultOf(Hidden.REGISTER, broker.getBrokerOuterAPI(), nameServer, /* oneway */ false, timeoutMs, header, body));
+        return (RegisterBrokerResult) Objects.requireNonNull(HiddenAccess.resultOf(
+                Hidden.REGISTER, broker.getBrokerOuterAPI(), nameServer, /* oneway */ false, timeoutMs, header, body));
     }
 }

@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
-import java.util.Optional;
 import io.mqcontroller.agent.core.CommitRule;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import org.jspecify.annotations.Nullable;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.Channel;
@@ -18,6 +17,7 @@ import java.util.function.Predicate;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks a broker's listening sockets and the use of its connections, for a switchover and a stop. For any thread. */
 @NullMarked
@@ -64,7 +64,9 @@ public final class ClientConnections implements RequestPipeline {
 
     List<ChannelHandlerContext> activeProducers() {
         long sinceMs = nowMs.getAsLong() - ACTIVE_PRODUCER_MS;
-        return connections.values().stream().flatMap(usage -> usage.senderAfter(sinceMs).stream()).toList();
+        return connections.values().stream()
+                .flatMap(usage -> usage.senderAfter(sinceMs).stream())
+                .toList();
     }
 
     boolean haveProducersTheirResponses() {
@@ -128,20 +130,20 @@ public final class ClientConnections implements RequestPipeline {
         private boolean agent;
         private boolean application;
         private @Nullable ChannelHandlerContext sender;
- private long sends;
+        private long sends;
         private long sentMs;
         private long longestPauseMs;
 
         synchronized void onRequest(int code) {
             agent = agent || AgentRequest.isReserved(code);
             application = application || OF_APPLICATIONS.contains(code);
-            }
+        }
 
- synchronized void onSend(ChannelHandlerContext client, long nowMs) {
- sender = client;
-                longestPauseMs = sends == 0 ? 0 : Math.max(longestPauseMs, nowMs - sentMs);
-                sends++;
-                sentMs = nowMs;
+        synchronized void onSend(ChannelHandlerContext client, long nowMs) {
+            sender = client;
+            longestPauseMs = sends == 0 ? 0 : Math.max(longestPauseMs, nowMs - sentMs);
+            sends++;
+            sentMs = nowMs;
         }
 
         synchronized Optional<ChannelHandlerContext> senderAfter(long timeMs) {

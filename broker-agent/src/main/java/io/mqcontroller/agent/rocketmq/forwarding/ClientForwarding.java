@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import java.util.stream.Stream;
 import io.mqcontroller.agent.core.admission.Availability;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.runtime.BrokerAgent;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,7 +42,7 @@ public final class ClientForwarding {
     private final Relay relay;
     private final RequestAdmission admission;
     private final ClientSessions sessions;
- private final ClientConnections connections;
+    private final ClientConnections connections;
     private final ScheduledExecutorService sweeper =
             Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-long-polls"));
 
@@ -56,9 +56,14 @@ public final class ClientForwarding {
      * @param nowMs a monotonic clock
      */
     public ClientForwarding(
-            RoutedBroker broker, ClientConnections connections, BooleanSupplier hasPermit, Forwarder forwarder, long relayMs, LongSupplier nowMs) {
+            RoutedBroker broker,
+            ClientConnections connections,
+            BooleanSupplier hasPermit,
+            Forwarder forwarder,
+            long relayMs,
+            LongSupplier nowMs) {
         this.broker = broker;
- this.connections = connections;
+        this.connections = connections;
         this.hasPermit = hasPermit;
         this.relayMs = relayMs;
         this.nowMs = nowMs;
@@ -154,7 +159,9 @@ public final class ClientForwarding {
             return CompletableFuture.completedFuture(null);
         }
         long othersUntilMs = nowMs.getAsLong() + Preconnection.OTHERS_WITHIN_MS;
-        Stream<ChannelHandlerContext> clients = Stream.concat(connections.activeProducers().stream(), sessions.clients().stream().takeWhile(other -> nowMs.getAsLong() < othersUntilMs));
+        Stream<ChannelHandlerContext> clients = Stream.concat(
+                connections.activeProducers().stream(),
+                sessions.clients().stream().takeWhile(other -> nowMs.getAsLong() < othersUntilMs));
         return new Preconnection(forwarder, clients.iterator(), successorAddress, sweeper).start();
     }
 

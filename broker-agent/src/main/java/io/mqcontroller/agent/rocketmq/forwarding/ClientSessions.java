@@ -1,11 +1,9 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.heartbeat.ConsumerData;
@@ -38,16 +34,12 @@ final class ClientSessions {
 
     private static final long MAX_REST_MS = 250;
 
-    
-
     private final Relay relay;
     private final IntSupplier waitingSends;
     private final Map<Channel, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
     private final Queue<Channel> order = new ConcurrentLinkedQueue<>();
     private final Semaphore copySlots = new Semaphore(MAX_CONCURRENT_COPIES);
     private final Map<Channel, Heartbeat> heartbeats = new ConcurrentHashMap<>();
-
-    
 
     /** @param group the first of the client's consumer groups; empty for a producer */
     private record Heartbeat(ChannelHandlerContext client, RemotingCommand request, String group) {}

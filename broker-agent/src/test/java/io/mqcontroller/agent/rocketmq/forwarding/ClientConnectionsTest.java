@@ -54,7 +54,9 @@ class ClientConnectionsTest {
 
     @Test
     void aSendThatFailsAuthenticationDelaysNothing() {
-        connections.execute(channel.pipeline().firstContext(), RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null));
+        connections.execute(
+                channel.pipeline().firstContext(),
+                RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null));
 
         assertEquals(List.of(), connections.activeProducers());
         assertFalse(expectsSendsAt(11_000));
@@ -69,9 +71,9 @@ class ClientConnectionsTest {
         for (long timeMs : timesMs) {
             nowMs = timeMs;
             connections.execute(channel.pipeline().firstContext(), RemotingCommand.createRequestCommand(code, null));
- if (code == RequestCode.SEND_MESSAGE_V2) {
- connections.onSend(channel.pipeline().firstContext());
-}
+            if (code == RequestCode.SEND_MESSAGE_V2) {
+                connections.onSend(channel.pipeline().firstContext());
+            }
         }
     }
 }

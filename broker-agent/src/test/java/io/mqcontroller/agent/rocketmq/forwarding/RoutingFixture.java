@@ -53,7 +53,8 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
     final BrokerConfig config = new BrokerConfig();
     final MessageStoreConfig storeConfig = new MessageStoreConfig();
-    final ClientForwarding forwarding = new ClientForwarding(this, new ClientConnections(nowMs::get), writes::mayBegin, this, RELAY_MS, nowMs::get);
+    final ClientForwarding forwarding =
+            new ClientForwarding(this, new ClientConnections(nowMs::get), writes::mayBegin, this, RELAY_MS, nowMs::get);
     final RequestRouter router = forwarding.router(writes);
     final ChannelHandlerContext client = newClient();
 

@@ -1,9 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
@@ -13,6 +11,8 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the responses of a broker with {@code failUnconfirmedSends}. */
 @NullMarked
@@ -57,7 +57,8 @@ class UnconfirmedSendsTest extends RoutingFixture {
         store(send(), ResponseCode.FLUSH_SLAVE_TIMEOUT);
         store(send(), ResponseCode.FLUSH_SLAVE_TIMEOUT);
 
-        assertEquals(new SendTally(0, 1, 0, 0, 0), forwarding.admission().sends().total());
+        assertEquals(
+                new SendTally(0, 1, 0, 0, 0), forwarding.admission().sends().total());
     }
 
     @Test
@@ -68,13 +69,15 @@ class UnconfirmedSendsTest extends RoutingFixture {
         forwarding.beginSwitchover();
         follow(true);
 
-        for (RemotingCommand response : List.of(ofMaster, RemotingCommand.createResponseCommand(ResponseCode.FLUSH_SLAVE_TIMEOUT, null))) {
+        for (RemotingCommand response :
+                List.of(ofMaster, RemotingCommand.createResponseCommand(ResponseCode.FLUSH_SLAVE_TIMEOUT, null))) {
             arrive(request(RequestCode.SEND_MESSAGE_V2));
             next(forwarded).response().complete(response);
             assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
         }
 
         assertTrue(forwarded.isEmpty());
-        assertEquals(new SendTally(0, 2, 0, 0, 0), forwarding.admission().sends().total());
+        assertEquals(
+                new SendTally(0, 2, 0, 0, 0), forwarding.admission().sends().total());
     }
 }

@@ -27,6 +27,7 @@ public final class SendWindow {
     private long nowMs;
     private long lastBadMs;
     private boolean ongoing;
+    private long ongoingSinceMs;
 
     /** @param setEpoch a new SyncStateSet may have ended the cause, so the verdict then waits for one more failure */
     public void observe(SendTally counted, int setEpoch, long nowMs) {
@@ -38,6 +39,7 @@ public final class SendWindow {
         if (setEpoch != this.setEpoch) {
             ongoing = false;
         } else if (sample.isBad()) {
+            ongoingSinceMs = ongoing ? ongoingSinceMs : nowMs;
             ongoing = true;
             lastBadMs = nowMs;
         } else if (nowMs - lastBadMs
@@ -56,14 +58,15 @@ public final class SendWindow {
                                 first.isBad() && lastBadMs - first.atMs() >= FAILING_AFTER_MS && mostFailedFrom(first));
     }
 
-    /** By time as well as by number, or two short outages would count as a long one. */
+    /** Across a recovery by time as well as by number, or two short outages would count as a long one. */
     private boolean mostFailedFrom(Sample first) {
         int balance = samples.stream()
                 .filter(sample -> sample.atMs() >= first.atMs())
                 .map(sample -> sample.after().since(sample.before()))
                 .mapToInt(sends -> Long.signum(sends.failed() - sends.acknowledged()))
                 .sum();
-        return balance > 0 && total.since(first.before()).mostFailed();
+        return (first.atMs() >= ongoingSinceMs || balance > 0)
+                && total.since(first.before()).mostFailed();
     }
 
     /** The sends of the last 10 s. */

@@ -1,14 +1,21 @@
 package io.mqcontroller.agent.rocketmq.health;
 
+import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.health.CheckFailure;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.log.LogLimiter;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.MixAll;
@@ -36,9 +43,19 @@ final class AddressChecks {
     private static final int TIMEOUT_MS = 2_500;
     private static final long REGISTRATION_PERIOD_MS = 30_000;
 
+    /** RocketMQ logs each connection to its client port. */
+    private static final long NEW_CONNECTION_PERIOD_MS = 15_000;
+
+    /** Takes the place of an empty list of name servers, so that the reports name it. */
+    private static final String NO_NAME_SERVER = "(none)";
+
+    private static final String MASTER_NOT_LISTED =
+            "the master is not registered there; compare namesrvAddr on all replicas";
+
     private final BrokerController broker;
     private final ReplicationProbe probe;
     private final Set<String> withoutMaster = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> connectedAtMs = new ConcurrentHashMap<>();
     private final LogLimiter registrations = new LogLimiter(16, REGISTRATION_PERIOD_MS);
 
     AddressChecks(BrokerController broker, ReplicationProbe probe) {
@@ -58,15 +75,40 @@ final class AddressChecks {
                 address = replica.haAddress();
                 probe.send(address, process.getAsLong(), TIMEOUT_MS);
             }
+            address = replica.address();
+            connectIfDue(address);
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             return failure(replica.brokerId(), address, e);
         }
     }
 
+    /** The broker's own connection survives a new firewall rule, or a port that accepts no more connections. */
+    private void connectIfDue(String address) throws IOException {
+        long nowMs = Clock.monotonicMs();
+        connectedAtMs.values().removeIf(atMs -> nowMs - atMs >= NEW_CONNECTION_PERIOD_MS);
+        if (connectedAtMs.containsKey(address)) {
+            return;
+        }
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(Addresses.host(address), Addresses.port(address)), TIMEOUT_MS);
+        } catch (IOException e) {
+            throw new IOException("no new connection: " + e.getMessage(), e);
+        }
+        connectedAtMs.put(address, nowMs);
+    }
+
+    /** If so, the failure must not keep this slave from taking over. */
+    static boolean mayBeMastersFault(CheckFailure failure) {
+        return failure.reason().equals(MASTER_NOT_LISTED);
+    }
+
     /** Every broker has a topic with the name of its group, whose route is small in a cluster of any size. */
-    Optional<CheckFailure> ofNameServer(String address, BooleanSupplier isMaster) {
+    Optional<CheckFailure> ofNameServer(String address, Predicate<AgentState> hasState) {
         try {
+            if (address.equals(NO_NAME_SERVER)) {
+                throw new IOException("namesrvAddr is not set");
+            }
             // RocketMQ keeps connecting, and logs each attempt.
             if (!client().getAvailableNameSrvList().contains(address)) {
                 throw new IOException("no connection");
@@ -77,13 +119,15 @@ final class AddressChecks {
                     call(address, RemotingCommand.createRequestCommand(RequestCode.GET_ROUTEINFO_BY_TOPIC, header));
             requireSuccessOr(ResponseCode.TOPIC_NOT_EXIST, response);
             TopicConfig topic = broker.getTopicConfigManager().selectTopicConfig(header.getTopic());
-            if (topic != null && isMaster.getAsBoolean()) {
-                checkRoute(
-                        address,
-                        topic,
-                        response.getCode() == ResponseCode.SUCCESS
-                                ? RemotingSerializable.decode(response.getBody(), TopicRouteData.class)
-                                : new TopicRouteData());
+            TopicRouteData route = response.getCode() == ResponseCode.SUCCESS
+                    ? RemotingSerializable.decode(response.getBody(), TopicRouteData.class)
+                    : new TopicRouteData();
+            if (topic != null && hasState.test(AgentState.MASTER)) {
+                checkRoute(address, topic, route);
+            } else if (topic != null
+                    && hasState.test(AgentState.SLAVE)
+                    && masterIn(route, header.getTopic()).isEmpty()) {
+                throw new IOException(MASTER_NOT_LISTED);
             }
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
@@ -91,12 +135,16 @@ final class AddressChecks {
         }
     }
 
-    private void checkRoute(String nameServer, TopicConfig topic, TopicRouteData route) throws IOException {
-        String group = topic.getTopicName();
-        Optional<String> master = route.getBrokerDatas().stream()
+    private static Optional<String> masterIn(TopicRouteData route, String group) {
+        return route.getBrokerDatas().stream()
                 .filter(data -> group.equals(data.getBrokerName()))
                 .flatMap(data -> Stream.ofNullable(data.getBrokerAddrs().get(MixAll.MASTER_ID)))
                 .findFirst();
+    }
+
+    private void checkRoute(String nameServer, TopicConfig topic, TopicRouteData route) throws IOException {
+        String group = topic.getTopicName();
+        Optional<String> master = masterIn(route, group);
         if (master.isEmpty()) {
             // A restarted name server would wait for the periodic registration. At the first miss, one may be under
             // way.
@@ -118,11 +166,13 @@ final class AddressChecks {
     }
 
     List<String> nameServers() {
-        return Stream.ofNullable(client().getNameServerAddressList())
+        List<String> configured = Stream.ofNullable(client().getNameServerAddressList())
                 .flatMap(List::stream)
+                .filter(address -> !address.isBlank())
                 .distinct()
                 .sorted()
                 .toList();
+        return configured.isEmpty() ? List.of(NO_NAME_SERVER) : configured;
     }
 
     /** A synchronous call would close the connection at a timeout, and a name server would then drop this broker's routes. */

@@ -12,6 +12,7 @@ import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
@@ -56,7 +56,7 @@ public final class HealthMonitor {
         replicas = new RepeatedChecks<>(
                 replica -> CompletableFuture.supplyAsync(() -> addresses.ofReplica(replica), checks));
         nameServers = new RepeatedChecks<>(address ->
-                CompletableFuture.supplyAsync(() -> addresses.ofNameServer(address, this::isMaster), checks));
+                CompletableFuture.supplyAsync(() -> addresses.ofNameServer(address, this::hasState), checks));
     }
 
     public void start() {
@@ -103,8 +103,8 @@ public final class HealthMonitor {
         return addresses.ofReplica(peer).filter(failure -> failure.address().equals(peer.haAddress()));
     }
 
-    private boolean isMaster() {
-        return !loop.isEnded() && agent.get().status().state() == AgentState.MASTER;
+    private boolean hasState(AgentState state) {
+        return !loop.isEnded() && agent.get().status().state() == state;
     }
 
     private List<ReplicaView> peers() {
@@ -119,7 +119,7 @@ public final class HealthMonitor {
         if (status == null) {
             return SAMPLE_MS;
         }
-        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        long nowMs = Clock.monotonicMs();
         int setEpoch = status.confirmed().epoch();
         MessageStore store = broker.getMessageStore();
         long logEnd = store.getMaxPhyOffset();
@@ -134,7 +134,8 @@ public final class HealthMonitor {
                 !PermName.isWriteable(broker.getBrokerConfig().getBrokerPermission()),
                 Stream.concat(replicas.failures(peers(), setEpoch).stream(), ofNameServers.stream())
                         .toList(),
-                !configured.isEmpty() && ofNameServers.size() == configured.size());
+                ofNameServers.size() == configured.size()
+                        && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault));
         report = Optional.of(now);
         if (++samples % SAMPLES_PER_ROUND == 0) {
             replicas.beginRound();
@@ -155,7 +156,7 @@ public final class HealthMonitor {
     private void logChanges(HealthReport now) {
         Map<String, String> problems = new TreeMap<>();
         // A slave rightly rejects a client that ignores the routes. Only the leader can weigh that.
-        if (now.sends().failing() && isMaster()) {
+        if (now.sends().failing() && hasState(AgentState.MASTER)) {
             problems.put("most sends fail", now.sends().lastFailure());
         }
         if (now.slowDisk()) {

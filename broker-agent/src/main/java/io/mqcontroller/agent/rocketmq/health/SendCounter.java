@@ -19,6 +19,7 @@ public final class SendCounter {
             "request queueId[",
             "The specified topic",
             "RemotingCommandException",
+            "NumberFormatException",
             "AclException",
             "accurate timer message is not enabled");
 

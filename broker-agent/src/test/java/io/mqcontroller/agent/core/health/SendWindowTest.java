@@ -68,4 +68,13 @@ class SendWindowTest {
         assertFalse(window.isFailing());
         assertEquals(SendTally.NONE, window.recent());
     }
+
+    @Test
+    void aTrickleOfSuccessesDoesNotHideBurstsThatFail() {
+        for (int i = 0; i < 6; i++) {
+            pass(250, 1, 100, 0);
+            pass(750, 1, 0, 0);
+        }
+        assertTrue(window.isFailing());
+    }
 }

@@ -1,10 +1,16 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import java.util.List;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -51,5 +57,15 @@ class SendCountingTest extends RoutingFixture {
         arrive(send("a"));
         assertEquals(
                 new SendTally(0, 0, 0, 1, 0), forwarding.admission().sends().total());
+    }
+
+    @Test
+    void aPropertyThatIsNoNumberIsTheClientsError() {
+        Message message = new Message();
+        MessageAccessor.putProperty(message, "DELAY", "soon");
+        String remark = UtilAll.exceptionSimpleDesc(assertThrows(RuntimeException.class, message::getDelayTimeLevel));
+        assertEquals(
+                SendOutcome.INVALID,
+                SendCounter.outcomeOf(RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, remark)));
     }
 }

@@ -36,6 +36,20 @@ function lagOf(replica) {
   ].filter(Boolean).join(', ');
 }
 
+/** What a replica's agent measures, as pairs of name and value. A worse problem of the group would hide it otherwise. */
+function measuredBy({ health }) {
+  if (!health) return [];
+  const sends = Object.entries(health.recentSends ?? {});
+  return [
+    [text('detail.sends'), sends.some(([, n]) => n > 0)
+      ? text('detail.outcomes', Object.fromEntries(sends.map(([outcome, n]) => [outcome, count(n)])))
+      : ''],
+    [text('detail.send-failure'), health.sendFailure],
+    [text('detail.sync-wait'), health.slowDisk ? duration(health.syncWaitMs) : ''],
+    ...health.failedChecks.map(({ address, reason: why }) => [text('detail.failed-check'), `${address}: ${why}`]),
+  ];
+}
+
 /** What an operator must know of a group even while it accepts writes. */
 function warningsOf({ pause, phase }, more) {
   const flapping = more?.flapping;
@@ -206,7 +220,8 @@ export class Detail {
         [text('detail.agent'), replica.agent ? replica.role ?? text('detail.yes') : text('detail.no')],
         [text('detail.lease'), replica.leaseRemainingMs > 0 ? duration(replica.leaseRemainingMs) : ''],
         [text('detail.not-electable'), reason(replica.notElectable, replica.notElectableReason)],
-        [text('detail.why-not-in-sync'), reason(replica.notInSync, replica.notInSyncReason)]),
+        [text('detail.why-not-in-sync'), reason(replica.notInSync, replica.notInSyncReason)],
+        ...measuredBy(replica)),
       isMaster ? null : this.#lags(replica.id));
   }
 

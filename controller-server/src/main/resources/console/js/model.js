@@ -53,7 +53,7 @@ function stateOf(group) {
   if (group.master === null) return group.everElected ? 'none' : 'fresh';
   const replicas = new Map(group.replicas.map((replica) => [replica.id, replica]));
   if (replicas.get(group.master)?.alive === false) return 'dead';
-  if (group.lost && group.problem?.effect !== 'NO_WRITES') return 'lost';
+  if (group.lost && !['NO_WRITES', 'FAILING_SENDS'].includes(group.problem?.effect)) return 'lost';
   if (group.problem) return BY_CODE[group.problem.code] ?? BY_EFFECT[group.problem.effect] ?? 'degraded';
   if (group.replicas.some((replica) => replica.alive === false || replica.lagMs || replica.lagBytes)) return 'behind';
   return group.replicas.some((replica) => replica.alive === null) ? 'unknown' : 'ok';

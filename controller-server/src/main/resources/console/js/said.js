@@ -63,7 +63,7 @@ export const SAID = {
     "STORE_REJECTS_WRITES": "无法写入：Master {master} 的磁盘已满或已故障。",
     "MASTER_READ_ONLY": "无法写入：Master {master} 的 brokerPermission 禁止写入。",
     "SENDS_FAIL": "副本 {ids} 上的大部分发送失败{detail}。",
-    "NO_ROUTE": "没有可写的路由，生产者找不到 Master{detail}。",
+    "NO_ROUTE": "没有可用的路由，生产者无法访问 Master{detail}。",
     "CHECK_FAILED": "可以写入，但有一项后台检查失败{detail}。",
     "DISK_NEARLY_FULL": "可以写入，但副本 {ids} 的磁盘空间即将耗尽。",
     "TOO_FEW_IN_SYNC": "无法写入：已同步的副本数少于 minInSyncReplicas{states}{detail}。",

@@ -8,18 +8,21 @@ const SHORTEST_MS = 120_000;
 const WIDTH = 600;
 const HEIGHT = 64;
 
+/** Keeps a few failures visible among thousands of sends. */
+const LOWEST_BAR = 2;
+
 /** A group's sends, with a mark at each change of its master. A point has the time, and acknowledged and failed sends per second. */
 export function sendChart(points, events, now = Date.now()) {
   const end = Math.max(now, points.at(-1)[0]);
   const start = Math.min(points[0][0] - SAMPLE_MS, end - SHORTEST_MS);
   const highest = Math.max(1, ...points.map(([, acknowledged, failed]) => acknowledged + failed));
   const x = (at) => (WIDTH * (at - start) / (end - start)).toFixed(1);
-  const y = (rate) => (HEIGHT * (1 - rate / highest)).toFixed(1);
+  const y = (rate) => (HEIGHT - (rate > 0 ? Math.max(LOWEST_BAR, HEIGHT * rate / highest) : 0)).toFixed(1);
   const bars = (kind, rateOf) => svg('path', {
     class: kind,
     d: points.map((point) => `M${x(point[0] - SAMPLE_MS)} ${HEIGHT}V${y(rateOf(point))}H${x(point[0])}V${HEIGHT}Z`).join(''),
   });
-  const marks = events.filter((event) => event.kind === 'master_changed' && event.at >= start).map((event) =>
+  const marks = events.filter((event) => event.kind === 'master_changed' && event.master !== null && event.at >= start).map((event) =>
     svg('path', { class: 'change', d: `M${x(event.at)} 0V${HEIGHT}` }, svg('title', {}, `${time(event.at)} ${causeOf(event)}`)));
   const title = text('sends.title', { time: time(start) });
   const says = text('sends.most', { rate: count(Math.ceil(highest)) });

@@ -150,6 +150,13 @@ export const TEXTS = {
   "detail.removed": { "en": "This group was removed.", "zh": "该组已被删除。" },
   "detail.with-epoch": { "en": "{what}, epoch {epoch}", "zh": "{what}，Epoch {epoch}" },
   "detail.roles": { "en": "Roles", "zh": "角色" },
+  "detail.sends": { "en": "Sends, last 10 s", "zh": "最近 10 秒的发送" },
+  "detail.outcomes": {
+    "en": "{acknowledged} acknowledged, {late} late, {rejected} rejected, {abandoned} abandoned, {invalid} invalid",
+    "zh": "已确认 {acknowledged}，超时 {late}，被拒绝 {rejected}，客户端放弃 {abandoned}，无效 {invalid}" },
+  "detail.send-failure": { "en": "Last failure", "zh": "最近一次失败" },
+  "detail.sync-wait": { "en": "Wait for a sync", "zh": "刷盘等待" },
+  "detail.failed-check": { "en": "Cannot use", "zh": "无法使用" },
   "detail.zone": { "en": "Zone", "zh": "可用区" },
   "detail.flapping": {
     "en": "This group is flapping: it has lost its master {n} times in {window}.",

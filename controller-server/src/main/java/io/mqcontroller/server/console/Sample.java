@@ -2,6 +2,7 @@ package io.mqcontroller.server.console;
 
 import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.reports.BrokersReport;
+import io.mqcontroller.controller.state.GroupProblem.Effect;
 import java.util.Optional;
 
 /**
@@ -17,8 +18,7 @@ record Sample(long atWallMs, int groupsWithoutMaster, int replicasDead, long lag
     static Sample of(ControllerView view, Optional<BrokersReport> told, long atWallMs) {
         if (told.isPresent() && !view.leading()) {
             BrokersReport report = told.get();
-            return new Sample(
-                    atWallMs, report.problems().summary().getCritical(), report.replicasDead(), report.longestLagMs());
+            return new Sample(atWallMs, withoutMaster(report), report.replicasDead(), report.longestLagMs());
         }
         boolean leading = view.leading();
         return new Sample(
@@ -26,5 +26,13 @@ record Sample(long atWallMs, int groupsWithoutMaster, int replicasDead, long lag
                 leading || view.leader().isPresent() ? view.groupsWithoutMaster() + view.groupsWithDeadMaster() : -1,
                 leading ? view.replicas() - view.replicasAlive() : -1,
                 leading ? view.agents().longestLagMs() : -1);
+    }
+
+    /** Failing sends are critical too, but such a group has a master. */
+    private static int withoutMaster(BrokersReport report) {
+        long failing = report.problems().groups().values().stream()
+                .filter(problem -> problem.reason().effect() == Effect.FAILING_SENDS)
+                .count();
+        return report.problems().summary().getCritical() - (int) failing;
     }
 }

@@ -4,6 +4,7 @@ import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> facts) {
     /** On equal disks a master waits up to twice as long, because a write may arrive during a sync. */
     private static final int MUCH_SLOWER = 4;
+
+    /** A single replica that cannot reach the master may be partitioned itself. */
+    private static final int MIN_WITNESSES = 2;
 
     /** Why the slave would fail as master. Only members count as witnesses: another replica may be partitioned itself. */
     public Optional<String> whyUnready(BrokerId id) {
@@ -46,12 +50,8 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
                 .findFirst()
                 .ifPresent(id -> found.add(new Finding(
                         Reason.SENDS_FAIL, List.of(id), facts.apply(id).sends().lastFailure())));
-        group.master()
-                .filter(id -> facts.apply(id).noRoute())
-                .ifPresent(id -> found.add(new Finding(
-                        Reason.NO_ROUTE,
-                        List.of(id),
-                        failures(id, Optional.empty()).findFirst().orElse(""))));
+        group.masterReplica().ifPresent(master -> whyNoRouteTo(master)
+                .ifPresent(detail -> found.add(new Finding(Reason.NO_ROUTE, List.of(master.id()), detail))));
         List<BrokerId> reporting =
                 replicas().filter(id -> !warnings(id).isEmpty()).toList();
         if (!reporting.isEmpty()) {
@@ -59,6 +59,25 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
                     Reason.CHECK_FAILED, reporting, warnings(reporting.get(0)).get(0)));
         }
         return found;
+    }
+
+    /** A master cannot count the sends that do not reach it, so the other replicas stand in for its clients. */
+    private Optional<String> whyNoRouteTo(Replica master) {
+        HealthFacts own = facts.apply(master.id());
+        if (own.noRoute()) {
+            return Optional.of(
+                    failures(master.id(), Optional.empty()).findFirst().orElse(""));
+        }
+        List<String> reports = replicas()
+                .flatMap(witness -> facts.apply(witness).failedChecks().stream()
+                        .filter(check -> check.address().equals(master.address()))
+                        .map(check -> check.text(witness)))
+                .toList();
+        return reports.size() >= MIN_WITNESSES
+                        && !own.equals(HealthFacts.UNKNOWN)
+                        && own.sends().acknowledged() == 0
+                ? Optional.of(reports.get(0))
+                : Optional.empty();
     }
 
     /** The failed checks of the replica's agent. */

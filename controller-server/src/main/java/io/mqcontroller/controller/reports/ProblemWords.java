@@ -109,7 +109,7 @@ final class ProblemWords {
             case MASTER_READ_ONLY ->
                 "accepts no writes: the brokerPermission of its master " + master() + " forbids them";
             case SENDS_FAIL -> "fails most sends, on " + ids(mentioned);
-            case NO_ROUTE -> "has no writable route, so producers cannot find its master";
+            case NO_ROUTE -> "has no usable route, so producers cannot reach its master";
             case CHECK_FAILED -> "accepts writes, but a background check fails";
             case DISK_NEARLY_FULL -> "accepts writes, but is running out of disk space on " + ids(mentioned);
             case TOO_FEW_IN_SYNC -> "accepts no writes: " + problem.copies().text() + states(mentioned);

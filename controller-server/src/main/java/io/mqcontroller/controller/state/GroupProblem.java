@@ -116,7 +116,7 @@ public record GroupProblem(
         MASTER_READ_ONLY(Effect.NO_WRITES),
         /** Most valid sends have failed for several seconds, whatever the cause. */
         SENDS_FAIL(Effect.FAILING_SENDS),
-        /** No name server gives producers a writable route to its master. */
+        /** No name server gives producers a writable route to its master, or the master's address cannot be used. */
         NO_ROUTE(Effect.FAILING_SENDS),
         /** It has an open loss of messages that may have been acknowledged. */
         MESSAGES_LOST(Effect.LOST_MESSAGES),

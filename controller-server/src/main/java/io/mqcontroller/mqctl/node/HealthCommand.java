@@ -2,6 +2,7 @@ package io.mqcontroller.mqctl.node;
 
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.report.Cell.Tone;
+import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.wire.client.CallException;
@@ -41,6 +42,12 @@ public final class HealthCommand extends SessionCommand {
         report.line(cluster.health().name().toLowerCase(Locale.ROOT), tone);
         cluster.reasons().forEach(report::line);
         session().print(report);
+        // Scripts compare the output with "ok", so a lesser problem goes to stderr.
+        cluster.problems()
+                .filter(problems -> problems.getCritical() == 0 && problems.getAffected() > 0)
+                .ifPresent(problems -> session()
+                        .err()
+                        .println("warning: " + Problems.sentence(problems).shown()));
         return cluster.health().ordinal();
     }
 }

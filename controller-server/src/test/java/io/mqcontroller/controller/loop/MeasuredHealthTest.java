@@ -194,4 +194,23 @@ class MeasuredHealthTest {
                         .mapToLong(HistoryEvent.Decided::failedSends)
                         .sum());
     }
+
+    @Test
+    void aMasterThatNeitherItsSlavesNorAnySendReachesIsCritical() {
+        ReplicaHealth.Builder missing = missing(1);
+        missing.getFailedChecksBuilder(0)
+                .setAddress(h.group("g").masterReplica().orElseThrow().address());
+        report(missing, two);
+        ctl.expect(0, "health");
+        report(missing, three);
+        ctl.expect(1, "health", "has failing sends");
+        report(healthy().setRecentSends(SendCounts.newBuilder().setAcknowledged(1)), one);
+        ctl.expect(0, "health");
+    }
+
+    @Test
+    void healthWarnsIfAFailoverWouldFail() {
+        report(healthy().setReadOnly(true), two, three);
+        ctl.expect(0, "health", "take over");
+    }
 }

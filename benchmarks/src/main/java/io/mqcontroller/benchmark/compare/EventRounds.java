@@ -133,10 +133,12 @@ final class EventRounds {
             DisruptionTable.Run result =
                     new DisruptionTable.Run(column, event, before, disruptionSince(struckMs, recovered));
             table.add(result);
+            long deliveryPauseMs = load.deliveryPauseMsSince(struckMs);
+            addSeconds(event.title + ": the consumer's pause", deliveryPauseMs);
             Map<String, Long> phases = watch.phases(load.sends());
             phases.forEach((phase, ms) -> addSeconds(event.title + ": " + phase, ms));
             long endedMs = System.currentTimeMillis();
-            print(endedMs, run + ": " + result);
+            print(endedMs, run + ": " + result + "; the consumer's pause " + deliveryPauseMs + " ms");
             print(
                     endedMs,
                     "  phases " + phases + ", failures " + result.disruption().failures());

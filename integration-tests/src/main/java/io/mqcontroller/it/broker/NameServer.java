@@ -82,6 +82,10 @@ public final class NameServer implements AutoCloseable {
                 Map.of("JAVA_OPTS", jvmOptions + " -Duser.home=" + folder.resolve("home-namesrv"))));
     }
 
+    public ManagedProcess process() {
+        return process.orElseThrow();
+    }
+
     public boolean hasLogged(String text) {
         return process.orElseThrow().lines().stream().anyMatch(line -> line.contains(text));
     }

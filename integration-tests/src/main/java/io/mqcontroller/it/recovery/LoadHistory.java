@@ -130,6 +130,20 @@ final class LoadHistory {
                 .toArray();
     }
 
+    /** The longest time since the event in which the consumer received no new message. */
+    long deliveryPauseMs(long eventMs, long nowMs) {
+        long[] times = LongStream.concat(
+                        LongStream.of(eventMs, nowMs),
+                        receivedMs.values().stream().mapToLong(Long::longValue))
+                .filter(ms -> ms >= eventMs)
+                .sorted()
+                .toArray();
+        return IntStream.range(1, times.length)
+                .mapToLong(i -> times[i] - times[i - 1])
+                .max()
+                .orElse(0);
+    }
+
     private long longestDelayMs(long eventMs, long nowMs) {
         long pendingMs = undeliveredSinceMs.values().stream()
                 .filter(atMs -> atMs >= eventMs)

@@ -152,6 +152,10 @@ public final class SteadyLoad implements AutoCloseable {
         return history().disruption(eventMs, nowMs, recovered, others);
     }
 
+    public long deliveryPauseMsSince(long eventMs) {
+        return history().deliveryPauseMs(eventMs, System.currentTimeMillis());
+    }
+
     /** The completed sends of the current process, in the order of their completion. */
     public List<Send> sends() {
         return history().sends();

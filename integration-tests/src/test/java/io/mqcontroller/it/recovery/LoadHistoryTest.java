@@ -65,4 +65,13 @@ class LoadHistoryTest {
     private static String ok(int number, long startMs, long endMs) {
         return "SEND " + startMs + " " + endMs + " ok m-" + number + " 0 0 SEND_OK broker-a";
     }
+
+    @Test
+    void theConsumersPauseIgnoresRedeliveriesAndCountsBeforeItEnds() {
+        LoadHistory consumer = new LoadHistory();
+        consumer.add(List.of("RECV 100 m-0 0", "RECV 9100 m-1 0", "RECV 11000 m-1 0", "RECV 12100 m-2 0"));
+
+        assertEquals(3_000, consumer.deliveryPauseMs(9_000, 12_200));
+        assertEquals(5_000, consumer.deliveryPauseMs(9_000, 17_100));
+    }
 }

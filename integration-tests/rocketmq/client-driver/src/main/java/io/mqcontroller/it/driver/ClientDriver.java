@@ -6,6 +6,7 @@ import io.mqcontroller.it.driver.application.ApplicationCommand;
 import io.mqcontroller.it.driver.crowd.CrowdCommand;
 import io.mqcontroller.it.driver.queue.QueueCommand;
 import io.mqcontroller.it.driver.read.ConsumeCommand;
+import io.mqcontroller.it.driver.read.PollCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
 import io.mqcontroller.it.driver.send.DirectCommand;
 import io.mqcontroller.it.driver.send.SendCommand;
@@ -52,6 +53,7 @@ public final class ClientDriver {
             case "topic" -> TopicCommand.run(rest);
             case "send" -> SendCommand.run(rest);
             case "crowd" -> CrowdCommand.run(rest);
+            case "poll" -> PollCommand.run(rest);
             case "direct" -> DirectCommand.run(rest);
             case "consume" -> ConsumeCommand.run(rest);
             case "read" -> ReadCommand.run(rest);

@@ -3,6 +3,7 @@ package io.mqcontroller.mqctl.group;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
@@ -20,16 +21,22 @@ import java.util.function.Predicate;
 public record GroupCheck(Duration maxAge, long maxBehind) {
     public static final GroupCheck DEFAULT = new GroupCheck(Duration.ofSeconds(5), 1000);
 
+    /** An operator's choice, which hinders neither replication nor a switchover. */
+    static final String READ_ONLY = "MASTER_READ_ONLY";
+
     /** Returns what is wrong with the group and with the selected replicas. */
     public List<String> troublesOf(GroupDetails group, Predicate<ReplicaDetails> selected) {
         List<String> troubles = new ArrayList<>();
         switch (GroupReports.stateOf(group)) {
             case NEW -> troubles.add("the group has not elected its first master yet");
-            case NO_MASTER ->
-                troubles.add(
-                        GroupReports.hasLiveMaster(group)
-                                ? "the group " + GroupReports.withoutName(group, GroupReports.replicaProblem(group))
-                                : "the group has no live master");
+            case NO_MASTER -> {
+                GroupProblem problem = GroupReports.replicaProblem(group);
+                if (!GroupReports.hasLiveMaster(group)) {
+                    troubles.add("the group has no live master");
+                } else if (!problem.getCode().equals(READ_ONLY)) {
+                    troubles.add("the group " + GroupReports.withoutName(group, problem));
+                }
+            }
             default -> {
                 // Its replicas tell.
             }

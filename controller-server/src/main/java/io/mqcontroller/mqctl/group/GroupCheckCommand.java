@@ -123,7 +123,7 @@ public final class GroupCheckCommand extends SessionCommand {
         List<String> troubles = new ArrayList<>(new GroupCheck(maxAge, maxBehind).troublesOf(group, replica -> true));
         // These do not hold up a roll or a rebuild, which may be their remedy, or the reason for a closed route.
         GroupProblem problem = GroupReports.replicaProblem(group);
-        if (List.of("SENDS_FAIL", "NO_ROUTE").contains(problem.getCode())) {
+        if (List.of("SENDS_FAIL", "NO_ROUTE", GroupCheck.READ_ONLY).contains(problem.getCode())) {
             troubles.add("the group " + GroupReports.withoutName(group, problem));
         }
         return troubles;

@@ -101,6 +101,31 @@ class RollCommandTest {
     }
 
     @Test
+    void rollsAGroupWhoseReplicasAreAllReadOnly() {
+        group.getAssessmentBuilder().setAcceptsWrites(false).addProblems("MASTER_READ_ONLY");
+        group.getProblemBuilder().setCode("MASTER_READ_ONLY");
+        roll(0, mkdir(), "--dry-run");
+        roll(0, mkdir(), "--yes", "[3/3] h1: done");
+        ctl.expect(1, "group check");
+    }
+
+    @Test
+    void leavesEachRestartToTheCaller() throws IOException {
+        roll(0, "-", "--yes", "restart h2 now");
+        roll(1, "-", "--yes --resume --wait 1ms", "has not restarted");
+        roll(0, "-", "--yes --start-over", "restart h2 now");
+        assertTrue(group.getReplicas(1).getDrained());
+        Files.createDirectory(folder.resolve("h2"));
+        roll(0, "-", "--yes --resume", "restart h3 now");
+        Files.createDirectory(folder.resolve("h3"));
+        roll(0, "-", "--yes --resume -o json", "\"next\" : \"h1\"");
+        assertEquals(2, group.getMaster());
+        Files.createDirectory(folder.resolve("h1"));
+        roll(0, "-", "--yes --resume", "balanced");
+        assertEquals(List.of("h2", "h3", "h1"), undrained);
+    }
+
+    @Test
     void waitsForClientsOnlyWhereAMasterIsOrJustWas() {
         events.addEventsBuilder()
                 .setIndex(1)

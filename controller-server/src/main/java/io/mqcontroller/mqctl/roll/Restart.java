@@ -26,6 +26,16 @@ record Restart(Session session, RollProgress progress, RollTarget target, String
             ChildProcess.run(command, atMost, session.err());
             progress.executed(target, startedAtWallMs);
         }
+        finish();
+    }
+
+    /** Drains the target, and leaves its restart to the caller of {@code mqctl}. */
+    void release(Duration settle) throws CallException {
+        drain(settle);
+        progress.executed(target, System.currentTimeMillis());
+    }
+
+    void finish() throws CallException {
         say("waiting until it has restarted and is in sync");
         await(this::checkRestarted);
         await(target::checkRecovered);

@@ -34,12 +34,16 @@ import picocli.CommandLine.Option;
                     + " undrains it. Stops at the first problem. Balances the masters at the end."
         })
 public final class RollCommand extends SessionCommand {
+    /** As the command, it leaves each restart to the caller, such as a tool that has its own connections to the machines. */
+    private static final String BY_CALLER = "-";
+
     @Option(
             names = "--exec",
             paramLabel = "COMMAND",
             required = true,
             description = "The restart command, run on this machine without a shell. {host} or {} stands for the"
-                    + " machine. With {group}, {id} or {port}, brokers are restarted one by one.")
+                    + " machine. With {group}, {id} or {port}, brokers are restarted one by one. With -, the roll"
+                    + " exits when the next machine is drained; restart it yourself, and continue with --resume.")
     private String exec;
 
     @Option(names = "--controllers", description = "Restart the controllers instead of the brokers, the leader last.")
@@ -142,7 +146,7 @@ public final class RollCommand extends SessionCommand {
         for (RollTarget target : targets) {
             List<String> command = template.expand(target.placeholders());
             String other = seen.put(command, target.name());
-            if (other != null) {
+            if (other != null && !exec.equals(BY_CALLER)) {
                 throw new CallException(
                         ExitCode.USAGE,
                         "--exec gives the same command for " + other + " and " + target.name()
@@ -248,7 +252,13 @@ public final class RollCommand extends SessionCommand {
         int number = all.size() - steps.size();
         for (Step step : steps) {
             number++;
-            restart(step, progress, "[" + number + "/" + all.size() + "] ");
+            if (!restart(step, progress, "[" + number + "/" + all.size() + "] ")) {
+                String host = step.target().placeholders().get("host");
+                session()
+                        .print(report.field("next", host)
+                                .line("restart " + host + " now, and repeat the command with --resume"));
+                return ExitCode.OK.number();
+            }
             report.line("restarted: " + step.target().name());
         }
         List<String> failures = List.of();
@@ -263,15 +273,23 @@ public final class RollCommand extends SessionCommand {
         return (failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
     }
 
-    private void restart(Step step, RollProgress progress, String prefix) throws CallException {
+    /** Returns false if the caller must restart the target now. */
+    private boolean restart(Step step, RollProgress progress, String prefix) throws CallException {
         Supplier<String> advice = () -> progress.isEmpty()
                 ? "nothing was changed"
                 : (progress.unfinished().isEmpty() ? "" : step.target().name() + " may still be drained; ")
                         + "to continue, repeat the command with --resume";
         try {
-            session().onInterrupt().during(advice, () -> {
-                new Restart(session(), progress, step.target(), prefix, atMost).run(step.command(), settle);
-                return true;
+            return session().onInterrupt().during(advice, () -> {
+                Restart restart = new Restart(session(), progress, step.target(), prefix, atMost);
+                if (!exec.equals(BY_CALLER)) {
+                    restart.run(step.command(), settle);
+                } else if (progress.executedAtWallMs(step.target()).isEmpty()) {
+                    restart.release(settle);
+                } else {
+                    restart.finish();
+                }
+                return progress.isDone(step.target());
             });
         } catch (CallException e) {
             throw new CallException(

@@ -76,7 +76,7 @@ final class RollProgress {
                 .toList();
     }
 
-    /** When the target's command started, if it has succeeded. */
+    /** When the target's command started, if it has succeeded; or when the target was released to the caller. */
     OptionalLong executedAtWallMs(RollTarget target) {
         String state = states.getProperty(target.name(), BEGUN);
         return state.equals(BEGUN) || state.equals(DONE)

@@ -90,6 +90,8 @@ class InspectionCommandsTest {
                 ok.setOperator(OperatorReply.newBuilder()
                         .setConfig(ConfigReply.newBuilder()
                                 .addValues(value("controllerDLegerSelfId", id))
+                                .addValues(value("authenticationUserFile", "/etc/controller-" + id + "/users"))
+                                .addValues(value("controllerInitialClusterState", second ? "existing" : "new"))
                                 .addValues(value("raftElectionTimeoutMs", second ? otherValue : "1000"))));
             case LOG_LEVEL ->
                 ok.setOperator(OperatorReply.newBuilder()

@@ -129,7 +129,7 @@ public final class ConfigCommand extends CommandGroup {
             })
     static final class Diff extends SessionCommand {
         /** What is to be different. */
-        private static final Set<String> OWN = Set.of("controllerDLegerSelfId");
+        private static final Set<String> OWN = Set.of("controllerDLegerSelfId", "controllerInitialClusterState");
 
         @Option(
                 names = {"-f", "--file"},
@@ -200,11 +200,17 @@ public final class ConfigCommand extends CommandGroup {
             ignored.forEach(keys::remove);
             return keys.stream()
                     .filter(key -> all.values().stream()
-                                    .map(values -> values.getOrDefault(key, ""))
+                                    .map(values -> comparable(values, key))
                                     .distinct()
                                     .count()
                             > 1)
                     .toList();
+        }
+
+        /** {@code mqctl security} puts each controller's files into a directory with its id. */
+        private static String comparable(Map<String, String> values, String key) {
+            return values.getOrDefault(key, "")
+                    .replace("/controller-" + values.get("controllerDLegerSelfId") + "/", "/controller-ID/");
         }
 
         private Report report(Map<String, Map<String, String>> all) {

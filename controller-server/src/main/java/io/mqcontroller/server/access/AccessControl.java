@@ -176,8 +176,13 @@ public final class AccessControl {
         return certificates
                 .holderOf(names)
                 .map(holder -> caller.limitedTo(holder.group()).as(holder.role(), holder.name(), Proof.CERTIFICATE))
+                .map(this::unlessRevoked)
                 .orElseGet(() ->
                         names.isEmpty() ? caller : caller.because("no role for the certificate of " + names.get(0)));
+    }
+
+    private Caller unlessRevoked(Caller caller) {
+        return users.isRevoked(caller) ? caller.because("the access of " + caller.name() + " is revoked") : caller;
     }
 
     /**
@@ -226,7 +231,8 @@ public final class AccessControl {
      */
     public Optional<String> refusal(
             Caller caller, Right needed, String request, Supplier<String> speaker, Supplier<ReplicaClaim> claim) {
-        Optional<String> lack = lackOf(caller, needed);
+        // The connection may be older than the revocation.
+        Optional<String> lack = lackOf(unlessRevoked(caller), needed);
         if (lack.isEmpty()) {
             if (needed == Right.BROKER && enforcement.isWaiting()) {
                 excused.onAuthenticated(claim.get());

@@ -6,19 +6,31 @@ import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.proto.config.ConfigFile;
 import io.mqcontroller.proto.config.Secrets;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
-/** All who have a secret with this controller, by their names. Immutable. */
-public record Users(Map<String, User> byName) {
+/**
+ * Holds the users that have a secret with this controller. Immutable.
+ *
+ * @param revoked the names of operators and readers whose certificates no longer count
+ */
+public record Users(Map<String, User> byName, Set<String> revoked) {
+    /** Older controllers take such a line for a comment, so the file stays valid in a rollback. */
+    private static final String REVOKED = "#!revoked";
+
+    private static final Pattern NON_ASCII = Pattern.compile("\\P{ASCII}+");
     private static final Set<PosixFilePermission> OF_OTHERS = Set.of(
             PosixFilePermission.GROUP_READ,
             PosixFilePermission.GROUP_WRITE,
@@ -27,6 +39,11 @@ public record Users(Map<String, User> byName) {
 
     public Users {
         byName = Map.copyOf(byName);
+        revoked = Set.copyOf(revoked);
+    }
+
+    public Users(Map<String, User> byName) {
+        this(byName, Set.of());
     }
 
     /** Somebody with a secret. */
@@ -45,12 +62,25 @@ public record Users(Map<String, User> byName) {
      */
     public static Users read(AccessSettings settings) throws IOException {
         Map<String, User> users = new TreeMap<>();
+        Set<String> revoked = new TreeSet<>();
         if (settings.users().isPresent()) {
-            readFile(settings.users().get(), users);
+            readFile(settings.users().get(), users, revoked);
         }
         settings.brokers().ifPresent(broker -> add(broker, UserRole.BROKER, users));
         settings.operator().ifPresent(operator -> add(operator, UserRole.OPERATOR, users));
-        return new Users(users);
+        users.entrySet()
+                .removeIf(user -> revoked.contains(user.getKey())
+                        && isPerson(user.getValue().role()));
+        return new Users(users, revoked);
+    }
+
+    /** A server keeps its role even if it shares its name with a revoked operator. */
+    boolean isRevoked(Caller caller) {
+        return caller.role().filter(Users::isPerson).isPresent() && revoked.contains(caller.name());
+    }
+
+    private static boolean isPerson(UserRole role) {
+        return role == UserRole.OPERATOR || role == UserRole.READER;
     }
 
     Optional<User> find(String name) {
@@ -74,7 +104,7 @@ public record Users(Map<String, User> byName) {
     Users keepingSessionsOf(Users before) {
         Map<String, User> users = new TreeMap<>(byName);
         users.replaceAll((name, user) -> before.find(name).filter(user::equals).orElse(user));
-        return new Users(users);
+        return new Users(users, revoked);
     }
 
     /** By identity, so that a user that is removed and added again does not get its old sessions back. */
@@ -91,7 +121,7 @@ public record Users(Map<String, User> byName) {
         users.put(credentials.name(), new User(role, credentials.secret()));
     }
 
-    private static void readFile(Path file, Map<String, User> users) throws IOException {
+    private static void readFile(Path file, Map<String, User> users, Set<String> revoked) throws IOException {
         if (!Files.exists(file)) {
             throw new IOException("authenticationUserFile: " + file + " does not exist");
         }
@@ -102,10 +132,18 @@ public record Users(Map<String, User> byName) {
         int number = 0;
         for (String line : linesOf(file)) {
             number++;
-            if (line.isBlank() || line.startsWith("#")) {
+            String[] words = line.strip().split("\\s+");
+            if (words[0].equals(REVOKED)) {
+                if (words.length != 2) {
+                    throw new IOException("authenticationUserFile: line " + number + " of " + file
+                            + " must contain one name after " + REVOKED);
+                }
+                revoked.add(words[1]);
+                revoked.add(asInCertificate(words[1]));
+                continue;
+            } else if (line.isBlank() || line.startsWith("#")) {
                 continue;
             }
-            String[] words = line.strip().split("\\s+");
             Optional<UserRole> role = words.length == 3 ? roleOf(words[1]) : Optional.empty();
             if (role.isEmpty()) {
                 throw new IOException("authenticationUserFile: line " + number + " of " + file
@@ -113,6 +151,12 @@ public record Users(Map<String, User> byName) {
             }
             users.put(words[0], new User(role.get(), words[2]));
         }
+    }
+
+    private static String asInCertificate(String name) {
+        return NON_ASCII
+                .matcher(Normalizer.normalize(name, Normalizer.Form.NFC))
+                .replaceAll(letters -> URLEncoder.encode(letters.group(), StandardCharsets.UTF_8));
     }
 
     private static List<String> linesOf(Path file) throws IOException {

@@ -1,6 +1,7 @@
 package io.mqcontroller.server.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.config.AccessSettings;
@@ -9,6 +10,9 @@ import io.mqcontroller.controller.config.CertificateRole;
 import io.mqcontroller.controller.config.UserRole;
 import io.mqcontroller.server.access.Caller.Proof;
 import io.mqcontroller.server.access.Users.User;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests who is who, and who may do what. */
 class AccessControlTest {
@@ -63,6 +68,32 @@ class AccessControlTest {
                         right + " of a " + role);
             }
         }
+    }
+
+    @Test
+    void aRevokedOperatorLosesSecretCertificateAndOpenConnections(@TempDir Path directory) throws IOException {
+        AccessControl access = access(Demand.FORCE);
+        Caller connected = access.certified(UNKNOWN, List.of("mqcontroller://c/operator/alice"));
+        Path file = Files.createTempFile(directory, "users", "");
+        AccessSettings settings = new AccessSettings(
+                Demand.FORCE, Optional.empty(), Optional.empty(), new TreeSet<>(), Optional.of(file), List.of());
+        Files.writeString(file, "#!revoked alice\nalice operator s\n#!revoked zoë\n");
+
+        access.use(Users.read(settings));
+
+        assertTrue(access.refusal(connected, Right.READ, "it", () -> "")
+                .orElseThrow()
+                .contains("revoked"));
+        assertEquals(Optional.empty(), access.signedIn(UNKNOWN, "alice", "s").role());
+        Map.of("operator/alice", false, "operator/zo%C3%AB", false, "operator/bob", true, "controller/alice", true)
+                .forEach((name, hasRole) -> assertEquals(
+                        hasRole,
+                        access.certified(UNKNOWN, List.of("mqcontroller://c/" + name))
+                                .role()
+                                .isPresent(),
+                        name));
+        Files.writeString(file, "#!revoked\n");
+        assertThrows(IOException.class, () -> Users.read(settings));
     }
 
     /** Who sees one can send it again. */

@@ -70,6 +70,8 @@
     <!-- A test that exceeds its timeout fails with a thread dump and its logs. A fork that exceeds its own is killed. -->
     <test.timeout>15m</test.timeout>
     <test.forkTimeoutSeconds>3600</test.forkTimeoutSeconds>
+    <!-- What a test prints goes to target/*-reports/CLASS-output.txt. The scripts in .ci show that of a failed test. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <coverage.agent/>
     <!-- The archive and its bill of materials would take a tenth of the default suite's budget. Builds without tests make them. -->
     <archive.skip>true</archive.skip>
@@ -314,7 +316,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A test that is named runs whatever its suite, and may be a long campaign. -->
+      <!-- A test that is named runs whatever its suite, may be a long campaign, and prints to the console. -->
       <id>named-tests</id>
       <activation><property><name>test</name></property></activation>
       <properties>
@@ -323,6 +325,7 @@
         <it.java>${it.isolatedJava}</it.java>
         <test.timeout>24h</test.timeout>
         <test.forkTimeoutSeconds>90000</test.forkTimeoutSeconds>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>

@@ -108,7 +108,7 @@ has_passed() { # STAGE
 
 # Prints the last line of each class's report.
 reports_since() { # FILE
-    find . -path '*/target/*-reports/*.txt' -newer "$1" -exec sed -n '/^Tests run/p' {} +
+    find . -path '*/target/*-reports/*.txt' ! -name '*-output.txt' -newer "$1" -exec sed -n '/^Tests run/p' {} +
 }
 
 # Keeps what .ci/record-durations needs of a run that has just passed.
@@ -116,6 +116,44 @@ keep_reports() { # SECTION FIRST_STAGE
     local started=$scratch/$2.started
     mkdir -p target/runs
     { echo $(($(date +%s) - $(date -r "$started" +%s))) && reports_since "$started"; } > "target/runs/$1"
+}
+
+# Prints the first three failures of a class: the end of what each test printed, and then its error. The end of the class's output
+# would often belong to a later test.
+print_failed_tests() { # XML_REPORT
+    awk '
+        /^ *<testcase / { split($0, quoted, "\""); name = quoted[2]; errors = lines = 0; part = "" }
+        /^ *<(failure|error)[ >]/ { part = "error" }
+        /^ *<system-(out|err)>/ { part = "output" }
+        /^ *<\/testcase>/ {
+            if (errors > 0) {
+                print "-- " name
+                for (i = lines > 300 ? lines - 300 : 0; i < lines; i++) print output[i % 300]
+                for (i = 0; i < errors && i < 30; i++) print error[i]
+                if (++failed == 3) exit
+            }
+            part = ""
+        }
+        { sub(/^ *<.*<!\[CDATA\[/, ""); sub(/\]\]><\/[a-z-]+>$/, "") }
+        $0 == "" || /^\tat (org\.junit|org\.apache\.maven|java\.base\/(jdk\.internal\.reflect|java\.util\.stream))/ { next }
+        part == "error" { error[errors++] = $0 }
+        part == "output" { output[lines++ % 300] = $0 }' "$1"
+}
+
+# Prints what Maven has written to files for the classes that failed, or whose JVM exited before their report.
+print_failures() {
+    local output class xml
+    find . -path '*/target/*-reports/*-output.txt' -newer "$scratch/started" | sort | while read -r output; do
+        class=${output%-output.txt}
+        xml=${class%/*}/TEST-${class##*/}.xml
+        if [[ ! $xml -nt $scratch/started ]]; then
+            echo "== a class has not finished; its whole output is in $output"
+            tail -n 100 "$output"
+        elif grep -q '^Tests run.*<<<' "$class.txt"; then
+            echo "== a class has failed; its whole output is in $output"
+            print_failed_tests "$xml"
+        fi
+    done | cut -c 1-1000
 }
 
 # Prints the measurements and results. Returns 1 if a stage has failed, or else 3 if one has no verdict.
@@ -128,6 +166,7 @@ summarize() {
     fi
     echo "== slowest classes"
     sed -E 's/.*Time elapsed: ([0-9,]+).* in (.*)/\1 \2/; s/,//' "$classes" | sort -rn | awk 'NR <= 20 { printf "%5d s  %s\n", $1, $2 }'
+    print_failures
     echo "== classes with failed or skipped tests"
     sed '/Failures: 0, Errors: 0, Skipped: 0,/d' "$classes"
     echo "== stages, after $((SECONDS / 60)) min $((SECONDS % 60)) s"

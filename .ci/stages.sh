@@ -106,6 +106,10 @@ has_passed() { # STAGE
     [[ $(result_of "$1") == passed ]]
 }
 
+seconds_of() { # STAGE
+    awk -v stage="$1" '$1 == stage { seconds = $4 } END { print seconds }' "$scratch/results"
+}
+
 # Prints the last line of each class's report.
 reports_since() { # FILE
     find . -path '*/target/*-reports/*.txt' ! -name '*-output.txt' -newer "$1" -exec sed -n '/^Tests run/p' {} +
@@ -116,6 +120,11 @@ keep_reports() { # SECTION FIRST_STAGE
     local started=$scratch/$2.started
     mkdir -p target/runs
     { echo $(($(date +%s) - $(date -r "$started" +%s))) && reports_since "$started"; } > "target/runs/$1"
+}
+
+# The budgets are for two cores. A slow run does not fail, because the machine may have been busy.
+record_durations() {
+    [[ $(nproc) != 2 ]] || .ci/record-durations --within-budget || true
 }
 
 # Prints the first three failures of a class: the end of what each test printed, and then its error. The end of the class's output

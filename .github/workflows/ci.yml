@@ -66,6 +66,9 @@ jobs:
       - run: .ci/"$SUITE" "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}
+      # The workflow cannot commit, so it offers the run's records as a patch.
+      - if: always()
+        run: mkdir -p target && git diff -- .ci | tee target/records.patch
       - if: always()
         uses: actions/upload-artifact@v4
         with:
@@ -80,4 +83,5 @@ jobs:
             integration-tests/target/lifecycle
             controller-server/src/test/resources/io/mqcontroller/fuzz
             target/known-faults
+            target/records.patch
             target/runs

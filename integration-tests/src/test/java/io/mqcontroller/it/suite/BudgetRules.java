@@ -70,7 +70,7 @@ final class BudgetRules {
             if (test.suites().contains(suite)
                     && sectionOfClass.remove(test.name()) == null
                     && needsEntry(test.name(), suite)) {
-                violations.add("%s has no entry; add \"~SECONDS %s\" to %s, run that, and then .ci/record-durations"
+                violations.add("%s has no entry; add \"~SECONDS %s\" to %s, whose next pass records the real time"
                         .formatted(test.name(), test.name(), placeOf(suite)));
             }
         }

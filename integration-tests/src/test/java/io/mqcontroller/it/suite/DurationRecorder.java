@@ -1,6 +1,5 @@
 package io.mqcontroller.it.suite;
 
-import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.suite.Durations.Entry;
 import io.mqcontroller.it.suite.Durations.Section;
 import java.io.IOException;
@@ -22,26 +21,41 @@ public final class DurationRecorder {
 
     private DurationRecorder() {}
 
+    /** Runs in the root of a checkout, with only the JDK on its class path. */
     public static void main(String[] args) throws IOException {
-        Path file = Checkout.root().resolve(Durations.FILE);
-        BudgetRules rules = new BudgetRules(TestClass.findIn(Checkout.root()));
+        boolean onlyWithinBudget = List.of(args).contains("--within-budget");
+        Path file = Path.of(Durations.FILE);
+        BudgetRules rules = new BudgetRules(TestClass.findIn(Path.of("").toAbsolutePath()));
         Durations before = Durations.parse(Files.readAllLines(file));
-        List<Section> sections = new ArrayList<>();
+        Durations recorded = before;
         for (Section section : before.sections()) {
-            Path run = Checkout.root().resolve("target/runs").resolve(section.name());
-            if (Files.exists(run)) {
-                Section measured = measured(section, Files.readAllLines(run), rules);
-                System.out.println("[" + section.name() + "] took " + rules.seconds(measured) + " s");
-                sections.add(measured);
+            Path run = Path.of("target/runs", section.name());
+            if (!Files.exists(run)) {
+                continue;
+            }
+            Section measured = measured(section, Files.readAllLines(run), rules);
+            Durations changed = replaced(recorded, measured);
+            List<String> added = new ArrayList<>(rules.violations(changed));
+            added.removeAll(rules.violations(recorded));
+            if (onlyWithinBudget && !added.isEmpty()) {
+                System.err.println("NOT RECORDED: " + String.join("; ", added)
+                        + ". Unless the machine was busy, record the run with .ci/record-durations.");
             } else {
-                sections.add(section);
+                System.out.println("[" + section.name() + "] took " + rules.seconds(measured) + " s");
+                recorded = changed;
+                Files.write(file, recorded.lines());
+                Files.delete(run);
             }
         }
-        Durations after = new Durations(before.header(), sections);
-        Files.write(file, after.lines());
-        List<String> violations = rules.violations(after);
+        List<String> violations = rules.violations(recorded);
         violations.forEach(System.err::println);
         System.exit(violations.isEmpty() ? 0 : 1);
+    }
+
+    private static Durations replaced(Durations durations, Section measured) {
+        List<Section> sections = new ArrayList<>(durations.sections());
+        sections.replaceAll(section -> section.name().equals(measured.name()) ? measured : section);
+        return new Durations(durations.header(), sections);
     }
 
     /** @param run the seconds of the whole run, and then the last line of each class's report */

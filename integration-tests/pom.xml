@@ -12,6 +12,7 @@
   <description>Real processes: controllers, name server, Apache's brokers and clients; faults; checkers.</description>
 
   <properties>
+    <surefire.reportNameSuffix/>
     <!-- OURS, APACHE_DLEDGER or APACHE_JRAFT: whose controllers the scenarios run against. -->
     <it.controller>OURS</it.controller>
     <!-- Release of the brokers and name servers, where a test does not name one: 5.3.0, 5.3.3, 5.4.0, 5.5.0 or 5.5.1. -->
@@ -238,6 +239,8 @@
             <goals><goal>integration-test</goal></goals>
             <configuration>
               <groups>(${it.tags}) &amp; (${it.only}) &amp; exclusive</groups>
+              <!-- A class with tests in both executions would overwrite its first report and output. -->
+              <reportNameSuffix>exclusive-${surefire.reportNameSuffix}</reportNameSuffix>
               <forkCount>1</forkCount>
             </configuration>
           </execution>

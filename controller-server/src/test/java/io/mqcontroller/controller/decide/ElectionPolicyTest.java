@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ElectionPolicyTest {
-    /** Epoch, offset and priority of replicas 2 and 3; who wins (row 11). */
+    /** Epoch, offset and priority of replicas 2 and 3; who wins. */
     @ParameterizedTest
     @CsvSource({
         "5, 100, 1,  5, 100, 1,  2", // all alike: the lower id
@@ -57,7 +57,7 @@ class ElectionPolicyTest {
     }
 
     @Test
-    void everyPatternOfLifeElectsIfAndOnlyIfTheMasterIsDeadAndAnEligibleReplicaLives() { // row 13
+    void everyPatternOfLifeElectsIfAndOnlyIfTheMasterIsDeadAndAnEligibleReplicaLives() {
         for (int pattern = 0; pattern < 8; pattern++) {
             int bits = pattern;
             long[] living = LongStream.rangeClosed(1, 3)

@@ -27,7 +27,7 @@ class AlterSyncStateSetTest {
     private final CoreHarness h = CoreHarness.leading();
 
     @Test
-    void retryGetsTheSetInForceAndFencesComeBeforeIt() { // S2 a
+    void retryGetsTheSetInForceAndFencesComeBeforeIt() {
         h.group("g", 3);
         int epoch = h.group("g").syncStateSet().epoch();
         assertEquals(epoch + 1, setEpoch(h.alter("g", 1, 1, ids(1, 2), epoch)));
@@ -49,7 +49,7 @@ class AlterSyncStateSetTest {
     }
 
     @Test
-    void silentMemberDoesNotKeepAnotherFromBeingTakenOut() { // S2 b
+    void silentMemberDoesNotKeepAnotherFromBeingTakenOut() {
         h.group("g", 3);
         h.kill(h.broker("g", 3));
         h.pass(100);
@@ -64,7 +64,7 @@ class AlterSyncStateSetTest {
     }
 
     @Test
-    void expansionByADeadReplicaIsSettledAtOnceAndWhenItIsAskedForAgainLater() { // S2 c, row 30
+    void expansionByADeadReplicaIsSettledAtOnceAndWhenItIsAskedForAgainLater() {
         h.start(h.broker("g", 1));
         Broker two = h.broker("g", 2);
         h.start(two);
@@ -134,7 +134,7 @@ class AlterSyncStateSetTest {
     }
 
     @Test
-    void decisionThatRestsOnOneThatDidNotHappenDoesNotHappenEither() { // S6
+    void decisionThatRestsOnOneThatDidNotHappenDoesNotHappenEither() {
         CoreHarness h = new CoreHarness(new InSyncFirstPolicy(), CoreHarness.oneRecordABatch());
         h.lead(1);
         h.group("g", 3);
@@ -225,7 +225,7 @@ class AlterSyncStateSetTest {
     }
 
     @Test
-    void cutOffLeaderAnswersNothingFromMemory() { // S7
+    void cutOffLeaderAnswersNothingFromMemory() {
         h.group("g", 2);
         h.commits = false;
         List<CoreHarness.Answer<?>> answers = List.of(
@@ -244,7 +244,8 @@ class AlterSyncStateSetTest {
     }
 
     @Test
-    void commitOfWhatWasOnItsWayBeforeTheQuestionIsNoProofOfLeadership() { // S7, a leader that was frozen
+    void commitOfWhatWasOnItsWayBeforeTheQuestionIsNoProofOfLeadership() {
+        // The leader was frozen.
         h.group("g", 2);
         h.commits = false;
         CoreHarness.Answer<RoleView> altered = h.alter(

@@ -20,17 +20,17 @@ class CleanBrokersTest {
     }
 
     @Test
-    void livingReplicaThatIsNamedGoesAndNothingElse() { // S4 a
+    void livingReplicaThatIsNamedGoesAndNothingElse() {
         h.clean("g", true, 3).value();
         assertEquals(ids(1, 2), h.group("g").replicas().keySet());
         assertEquals(ids(1, 2), h.group("g").syncStateSet().members());
-        assertEquals(4, h.group("g").syncStateSet().epoch(), "every change of the set has its epoch (row 26)");
+        assertEquals(4, h.group("g").syncStateSet().epoch(), "every change of the set has its epoch");
         assertEquals(1, h.group("g").masterEpoch());
         assertEquals(4, h.group("g").nextBrokerId());
     }
 
     @Test
-    void removalOfTheWholeSetLeavesTheOthersAndTheEpochs() { // S4 b
+    void removalOfTheWholeSetLeavesTheOthersAndTheEpochs() {
         h.brokers.values().forEach(h::kill);
         h.pass(100);
         h.clean("g", false, 1, 2, 3).value();
@@ -39,7 +39,7 @@ class CleanBrokersTest {
     }
 
     @Test
-    void whenAllOfTheSetIsRemovedNobodyIsEligibleUntilAnOperatorDecides() { // S4 b
+    void whenAllOfTheSetIsRemovedNobodyIsEligibleUntilAnOperatorDecides() {
         h.alter("g", 1, 1, ids(1, 2), 3).value();
         h.brokers.values().forEach(h::kill);
         h.pass(100);

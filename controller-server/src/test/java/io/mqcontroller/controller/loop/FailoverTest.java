@@ -72,7 +72,7 @@ class FailoverTest {
     }
 
     @Test
-    void lateCloseOfAnOldConnectionChangesNothingAndThatOfTheNewestShortensTheDeadline() { // S1, row 17
+    void lateCloseOfAnOldConnectionChangesNothingAndThatOfTheNewestShortensTheDeadline() {
         h.group("g", 3);
         Broker master = h.broker("g", 1);
         long old = master.connection;
@@ -101,7 +101,7 @@ class FailoverTest {
     }
 
     @Test
-    void allMastersOnOneClosedConnectionAreReplacedTogether() { // row 22
+    void allMastersOnOneClosedConnectionAreReplacedTogether() {
         for (int i = 0; i < 10; i++) {
             h.group("g" + i, 2);
         }
@@ -122,7 +122,7 @@ class FailoverTest {
     }
 
     @Test
-    void aThousandGroupsOfWhichNothingIsLeftGetOneNewEpochEachInOneBatch() { // row 20
+    void aThousandGroupsOfWhichNothingIsLeftGetOneNewEpochEachInOneBatch() {
         for (int i = 0; i < 1000; i++) {
             h.start(h.broker("g" + i, 1));
         }
@@ -169,7 +169,7 @@ class FailoverTest {
     }
 
     @Test
-    void electionThatRaftDidNotTakeIsDecidedAgainAndHappensOnce() { // row 15
+    void electionThatRaftDidNotTakeIsDecidedAgainAndHappensOnce() {
         h.group("g", 2);
         h.commits = false;
         h.kill(h.broker("g", 1));
@@ -184,7 +184,7 @@ class FailoverTest {
     }
 
     @Test
-    void stalledElectionIsNotDecidedTwice() { // S6
+    void stalledElectionIsNotDecidedTwice() {
         h.group("g", 3);
         h.commits = false;
         h.kill(h.broker("g", 1));
@@ -203,7 +203,7 @@ class FailoverTest {
     }
 
     @Test
-    void newLeaderWithOldHeartbeatsElectsNobodyWithinTheFirstTimeout() { // row 16
+    void newLeaderWithOldHeartbeatsElectsNobodyWithinTheFirstTimeout() {
         h.group("g", 2);
         h.brokers.values().forEach(b -> b.beating = false);
         h.pass(9_000);
@@ -302,7 +302,7 @@ class FailoverTest {
     }
 
     @Test
-    void oneGroupThatCannotBeDecidedDoesNotKeepTheOthersFromFailover() { // row 23
+    void oneGroupThatCannotBeDecidedDoesNotKeepTheOthersFromFailover() {
         List<String> names = List.of("a", "b");
         names.forEach(name -> h.group(name, 2));
         h.broker("a", 2).epoch = 0;

@@ -21,7 +21,7 @@ class FirstElectionTest {
     private final Broker two = h.broker("g", 2);
 
     @Test
-    void spoilersChangeNothingAndTheReplicaThatAsksIsElected() { // S3, row 21
+    void spoilersChangeNothingAndTheReplicaThatAsksIsElected() {
         assertEquals(
                 1L, h.ask(RequestHandler::nextBrokerId, CoreHarness.key("g")).value());
         h.apply(one).value();
@@ -129,7 +129,8 @@ class FirstElectionTest {
     }
 
     @Test
-    void replicasThatHoldDataWaitForEachOtherAndTheLongestLogWins() { // row 34: the controllers were wiped
+    void replicasThatHoldDataWaitForEachOtherAndTheLongestLogWins() {
+        // The controllers were wiped.
         adopt(one, 12, 1_000);
         adopt(two, 12, 9_000_000_000L);
         var early = h.electFor(one);
@@ -145,8 +146,8 @@ class FirstElectionTest {
     }
 
     @Test
-    void replicaThatOnlySendsHeartbeatsIsAdoptedWithTheOneThatRegistered() { // row 34: it is told a role and never
-        // registers
+    void replicaThatOnlySendsHeartbeatsIsAdoptedWithTheOneThatRegistered() {
+        // That replica is told a role, and never registers.
         one.epoch = 12;
         one.maxOffset = 2_000;
         h.beat(one);
@@ -168,7 +169,7 @@ class FirstElectionTest {
     }
 
     @Test
-    void everyRunningBrokerIsToldToRegisterNotOnlyTheOneThatAskedFirst() { // row 34
+    void everyRunningBrokerIsToldToRegisterNotOnlyTheOneThatAskedFirst() {
         h.beat(two);
         assertEquals(Refusal.UNKNOWN_GROUP, h.info(one).refusal());
         adopt(one, 12, 1_000);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests which brokers count as the owner of an id or a name (rows 33, 35 and 39). */
+/** Tests which brokers count as the owner of an id or a name. */
 class IdentityTest {
     private final CoreHarness h = CoreHarness.leading();
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a broker which reaches only a follower counts as alive (rows 18, 40 and 42). */
+/** Tests that a broker which reaches only a follower counts as alive. */
 class RelayTest {
     private final CoreHarness leader = CoreHarness.leading();
     private final CoreHarness follower = new CoreHarness();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a master which restarts within its timeout does not go on under its old epoch (row 12). */
+/** Tests that a master which restarts within its timeout does not go on under its old epoch. */
 class RestartTest {
     private final CoreHarness h = CoreHarness.leading();
     private final Broker one = h.broker("g", 1);

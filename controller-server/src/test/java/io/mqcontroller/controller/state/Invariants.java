@@ -72,7 +72,9 @@ public final class Invariants {
                 "a member of the set is no replica after " + record + ": " + group);
         SyncStateSet known = sets.putIfAbsent(
                 new SetVersion(group.key(), group.syncStateSet().epoch()), group.syncStateSet());
-        assertTrue(known == null || known.equals(group.syncStateSet()), "row 26: " + known + " and " + group);
+        assertTrue(
+                known == null || known.equals(group.syncStateSet()),
+                "one epoch has two sets: " + known + " and " + group);
         for (Replica replica : group.replicas().values()) {
             assertTrue(replica.id().value() < group.nextBrokerId(), "an id that is still on offer: " + group);
             String owner = owners.putIfAbsent(new Identity(group.key(), replica.id()), replica.registerCheckCode());

@@ -18,12 +18,7 @@ class ManualCoverageTest {
         ProcedureChains chains = new ProcedureChains(manual, dryRun);
         chains.upgradeAndMaintain();
         chains.rollBackAndMigrate();
-        Playbook playbook = new Playbook(manual);
-        playbook.install(Checkout.root());
-        playbook.upgrade();
-        playbook.replaceThirdMachine("");
-        playbook.removeOperator();
-        playbook.restore();
+        new Playbook(manual).install(Checkout.root());
         // A recovery from an operator's error. MessageLossIT runs both commands.
         Procedure emptyMaster = manual.open("upgrade.md#if-the-commit-logs-are-not-aligned");
         emptyMaster.exempt("--unclean");

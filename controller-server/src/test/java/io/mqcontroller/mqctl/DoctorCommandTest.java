@@ -3,8 +3,11 @@ package io.mqcontroller.mqctl;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.proto.controller.ClientFrame;
+import io.mqcontroller.proto.controller.ConnectedClients;
+import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.NodeRole;
 import io.mqcontroller.proto.controller.OperatorReply;
+import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.wire.client.FakeController;
@@ -12,6 +15,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class DoctorCommandTest {
     private volatile boolean secured = true;
+    private final List<ReplicaDetails> moreReplicas = new CopyOnWriteArrayList<>();
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
     @AfterEach
@@ -38,6 +44,7 @@ class DoctorCommandTest {
             String address = "127.0.0.1:" + notListening.getLocalPort();
 
             ctl.expect(1, "doctor --namesrv " + address, "to do  name servers: " + address + " does not respond");
+            assertFalse(ctl.output().contains("required by"), ctl.output());
             assertFalse(ctl.output().contains("certificates: name server"), ctl.output());
         }
     }
@@ -51,6 +58,43 @@ class DoctorCommandTest {
                 "warn   not checked: cannot read the disk and the limits of n0");
     }
 
+    @Test
+    void eachBrokersTlsModeIsShownOrUnknown() {
+        addReplica(2, ConnectedClients.newBuilder().setTlsRequired(true));
+        addReplica(3, ConnectedClients.newBuilder());
+
+        ctl.expect(
+                1,
+                "doctor",
+                "warn   TLS: unknown for the brokers' client ports at 127.0.0.1:10911",
+                "ok     TLS: required by the brokers' client ports at 127.0.0.2:10911",
+                "warn   TLS: the brokers' client ports at 127.0.0.3:10911 accept plaintext",
+                "warn   TLS: unknown for the name servers",
+                "TLS: replication is not encrypted");
+        assertFalse(ctl.output().contains(" clients: "), ctl.output());
+    }
+
+    @Test
+    void connectionsAreAddedUpAndEachHostIsNamedOnce() {
+        ConnectionCount.Builder java = ConnectionCount.newBuilder().setCount(1).addExamples("a (Java 5.5.1)");
+        addReplica(2, ConnectedClients.newBuilder().setWithoutTls(java).setWithFailoverBug(java));
+        addReplica(
+                3, ConnectedClients.newBuilder().setWithoutTls(java.setCount(7).addExamples("b (GO)")));
+
+        ctl.expect(
+                1,
+                "doctor",
+                "warn   clients: 8 connections without TLS, for example from a (Java 5.5.1), b (GO)",
+                "warn   clients: 1 connection of client versions that can prolong a failover");
+    }
+
+    private void addReplica(int id, ConnectedClients.Builder clients) {
+        ReplicaDetails.Builder replica =
+                ReplicaDetails.newBuilder().setBrokerId(id).setAddress("127.0.0." + id + ":10911");
+        replica.getHealthBuilder().setClients(clients);
+        moreReplicas.add(replica.build());
+    }
+
     private ServerFrame.Builder answer(ClientFrame request) {
         OperatorReply.Builder reply = OperatorReply.newBuilder();
         if (request.getOperator().hasNodeStatus()) {
@@ -62,6 +106,7 @@ class DoctorCommandTest {
         } else if (request.getOperator().hasGroups()) {
             reply.getGroupsBuilder()
                     .addGroupsBuilder()
+                    .addAllReplicas(moreReplicas)
                     .addReplicasBuilder()
                     .setBrokerId(1)
                     .setAddress("127.0.0.1:10911")

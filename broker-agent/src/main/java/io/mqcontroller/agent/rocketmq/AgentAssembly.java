@@ -204,7 +204,12 @@ final class AgentAssembly {
         damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
-        monitor = new HealthMonitor(broker, forwarding.admission().sends(), admission.replicationProbe(), this::agent);
+        monitor = new HealthMonitor(
+                broker,
+                forwarding.admission().sends(),
+                ports.connections()::census,
+                admission.replicationProbe(),
+                this::agent);
         extent = new LogExtentWatch(store, Backlog.Progress.of(broker));
         Supplier<Durability> durability = () -> settings.durability(config);
         rebuilds = new RebuildRequests(

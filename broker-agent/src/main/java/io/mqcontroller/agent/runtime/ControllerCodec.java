@@ -11,6 +11,7 @@ import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
+import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.spi.BrokerReplica;
@@ -24,6 +25,7 @@ import io.mqcontroller.proto.controller.Candidacy;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ClientHello;
 import io.mqcontroller.proto.controller.ClusterRequest;
+import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
@@ -210,11 +212,19 @@ public final class ControllerCodec {
                 .setSlowDisk(health.slowDisk())
                 .setReadOnly(health.readOnly())
                 .setNoRoute(health.noRoute());
+        message.getClientsBuilder()
+                .setTlsRequired(health.clients().tlsRequired())
+                .setWithoutTls(message(health.clients().withoutTls()))
+                .setWithFailoverBug(message(health.clients().withFailoverBug()));
         health.failedChecks().stream().limit(MAX_FAILED_CHECKS).forEach(failure -> message.addFailedChecksBuilder()
                 .setBrokerId(failure.brokerId())
                 .setAddress(truncated(failure.address()))
                 .setReason(truncated(failure.reason())));
         return message;
+    }
+
+    private static ConnectionCount.Builder message(ClientCensus.Connections connections) {
+        return ConnectionCount.newBuilder().setCount(connections.count()).addAllExamples(connections.examples());
     }
 
     private static SendCounts.Builder message(SendTally sends) {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         description = {
             "Checks controllers, groups, versions, clocks, configuration, certificates, disks and limits, and suggests a"
                     + " fix for each problem.",
-            "Warns of unsafe, misspelt or differing settings, replicas on one host, missing authentication,"
+            "Warns of unsafe, misspelt or differing settings, replicas on one host, missing authentication or TLS, risky clients,"
                     + " forgotten drains and flapping.",
             "Exit codes: 0 no problem was found, 1 action is needed."
         })
@@ -53,6 +53,7 @@ public final class DoctorCommand extends SessionCommand {
     private AdminOptions admin = new AdminOptions();
 
     private final CertificateExpiries certificates = new CertificateExpiries();
+    private final TlsModes tls = new TlsModes();
     private boolean brokersHaveCertificates;
 
     @Override
@@ -77,10 +78,12 @@ public final class DoctorCommand extends SessionCommand {
         unchecked("the disk and the limits", asked, metrics.keySet()).ifPresent(findings::add);
         unchecked("the configuration", asked, configurations.keySet()).ifPresent(findings::add);
         cluster.leader().ifPresent(leader -> findings.addAll(brokers(controllers, leader.getWallMs())));
-        findings.addAll(new NameServerCheck(session(), certificates, brokersHaveCertificates).findings(admin));
+        findings.addAll(new NameServerCheck(session(), certificates, tls, brokersHaveCertificates).findings(admin));
         findings.addAll(security(controllers, answering, ids));
         certificates.addOperator(session());
         findings.addAll(certificates.findings(Instant.now(), brief));
+        configurations.forEach(tls::addController);
+        findings.addAll(tls.findings());
         if (brief) {
             findings.removeIf(GroupRisks::repeatsPlacement);
         }
@@ -107,10 +110,12 @@ public final class DoctorCommand extends SessionCommand {
         try {
             List<GroupDetails> groups = Groups.all(controllers, "");
             certificates.addBrokers(groups);
+            tls.addBrokers(groups);
             brokersHaveCertificates = groups.stream()
                     .flatMap(group -> group.getReplicasList().stream())
                     .anyMatch(replica -> replica.getCertificateExpiryMs() > 0);
             List<Finding> findings = new ArrayList<>(new GroupRisks(groups, nowWallMs).findings());
+            findings.addAll(new ClientRisks(groups).findings());
             for (String warning : ReplicaRelease.warnings(ReplicaRelease.of(groups))) {
                 findings.add(new Finding(
                         "brokers",
@@ -137,7 +142,7 @@ public final class DoctorCommand extends SessionCommand {
                     .add(ids.get(answer.endpoint())));
         }
         return gaps.isEmpty()
-                ? List.of(new Finding("security", "authentication and TLS are enforced", ""))
+                ? List.of(new Finding("security", "the controllers enforce authentication and TLS", ""))
                 : gaps.entrySet().stream()
                         .map(gap -> Finding.warn(
                                 "security",
@@ -152,7 +157,8 @@ public final class DoctorCommand extends SessionCommand {
         }
         SecurityReply security = answer.frame().getOperator().getSecurity();
         if (!security.getInForce()) {
-            return Optional.of("authentication is not enforced, so any client can change masters");
+            return Optional.of("authentication is not enforced, so any client can change masters"
+                    + (security.getTlsDemanded() ? "" : "; TLS is not enforced"));
         }
         return security.getTlsDemanded() ? Optional.empty() : Optional.of("TLS is not enforced");
     }

@@ -17,6 +17,8 @@ import java.util.Map;
  * @param warning a risk that the operator may have accepted, so that it does not fail the check
  */
 record Finding(String what, String found, String remedy, boolean warning) {
+    static final int MAX_NAMED = 5;
+
     /** What people read instead of these values of {@code what}, which scripts depend on. */
     private static final Map<String, String> LABELS = Map.of(
             "synced writes", "fsync latency",
@@ -30,6 +32,13 @@ record Finding(String what, String found, String remedy, boolean warning) {
 
     static Finding warn(String what, String found, String remedy) {
         return new Finding(what, found, remedy, true);
+    }
+
+    /** Lists the first names, and counts the others. */
+    static String some(List<String> names) {
+        return names.size() <= MAX_NAMED
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_NAMED)) + " and " + (names.size() - MAX_NAMED) + " more";
     }
 
     /** The same finding, but a warning fails the check. */

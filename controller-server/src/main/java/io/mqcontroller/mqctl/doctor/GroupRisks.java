@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Warns of groups that work now, but may lose messages or fail over badly. Groups with the same risk share one finding. */
 final class GroupRisks {
-    private static final int MAX_NAMED = 5;
+
     private static final String SEPARATE_HOSTS = "run each replica of a group on its own machine";
     private static final long FORGOTTEN_DRAIN_MS = Duration.ofHours(1).toMillis();
 
@@ -50,9 +50,7 @@ final class GroupRisks {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         affected.forEach((finding, names) -> {
-            String groups = names.size() <= MAX_NAMED
-                    ? String.join(", ", names)
-                    : String.join(", ", names.subList(0, MAX_NAMED)) + " and " + (names.size() - MAX_NAMED) + " more";
+            String groups = Finding.some(names);
             findings.add(
                     new Finding(finding.what(), groups + ": " + finding.found(), finding.remedy(), finding.warning()));
         });

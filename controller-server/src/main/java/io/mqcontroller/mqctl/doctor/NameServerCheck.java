@@ -4,12 +4,16 @@ import io.mqcontroller.mqctl.admin.AdminClient;
 import io.mqcontroller.mqctl.admin.AdminOptions;
 import io.mqcontroller.mqctl.admin.Routes;
 import io.mqcontroller.mqctl.client.Session;
+import io.mqcontroller.mqctl.doctor.TlsModes.Mode;
+import io.mqcontroller.mqctl.doctor.TlsModes.Port;
 import io.mqcontroller.mqctl.group.NameServers;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Endpoint;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -17,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.NullMarked;
 
-/** Checks that each name server responds, and reads its certificate. Name servers report to no controller. */
+/** Checks that each name server responds, and reads its certificate and TLS mode. Name servers report to no controller. */
 @NullMarked
 final class NameServerCheck {
     private static final String WHAT = "name servers";
@@ -25,12 +29,14 @@ final class NameServerCheck {
 
     private final Session session;
     private final CertificateExpiries certificates;
+    private final TlsModes modes;
     private final boolean secured;
 
     /** @param secured whether the brokers have certificates */
-    NameServerCheck(Session session, CertificateExpiries certificates, boolean secured) {
+    NameServerCheck(Session session, CertificateExpiries certificates, TlsModes modes, boolean secured) {
         this.session = session;
         this.certificates = certificates;
+        this.modes = modes;
         this.secured = secured;
     }
 
@@ -52,13 +58,10 @@ final class NameServerCheck {
 
     private Finding check(Endpoint server) {
         try {
-            if (secured) {
-                readCertificate(server);
-            } else {
-                ping(server);
-            }
+            modes.add(Port.NAME_SERVER, server.toString(), probe(server));
             return new Finding(WHAT, server + " responds", "");
         } catch (IOException e) {
+            modes.add(Port.NAME_SERVER, server.toString(), Mode.UNKNOWN);
             return new Finding(
                     WHAT,
                     server + " does not respond: " + e.getMessage(),
@@ -66,32 +69,39 @@ final class NameServerCheck {
         }
     }
 
-    /** @throws IOException if the name server does not respond without TLS either */
-    private void readCertificate(Endpoint server) throws IOException {
-        String holder = "name server " + server;
+    /** @throws IOException if the name server responds neither with TLS nor without */
+    private Mode probe(Endpoint server) throws IOException {
         try {
-            certificates.add(
-                    holder,
-                    servedBy(server, session.timeoutMs())
-                            .getNotAfter()
-                            .toInstant()
-                            .toEpochMilli());
-        } catch (IOException | GeneralSecurityException e) {
             Routes.ping(server, session.timeoutMs());
-            certificates.addUnknown(holder, String.valueOf(e.getMessage()), "enable TLS on it; see docs/security.md");
+        } catch (IOException withoutTls) {
+            try {
+                readCertificate(server);
+            } catch (IOException | GeneralSecurityException withTls) {
+                throw withoutTls;
+            }
+            // Only a closed connection is a rejection.
+            return withoutTls instanceof SocketTimeoutException || withoutTls instanceof ConnectException
+                    ? Mode.UNKNOWN
+                    : Mode.REQUIRED;
         }
+        if (secured) {
+            try {
+                readCertificate(server);
+            } catch (IOException | GeneralSecurityException e) {
+                certificates.addUnknown(
+                        "name server " + server,
+                        String.valueOf(e.getMessage()),
+                        "enable TLS on it; see docs/security.md");
+            }
+        }
+        return Mode.OPTIONAL;
     }
 
-    /** @throws IOException if the name server does not respond with TLS either */
-    private void ping(Endpoint server) throws IOException {
-        try {
-            Routes.ping(server, session.timeoutMs());
-        } catch (IOException e) {
-            try {
-                servedBy(server, session.timeoutMs());
-            } catch (IOException | GeneralSecurityException withTls) {
-                throw e;
-            }
+    private void readCertificate(Endpoint server) throws IOException, GeneralSecurityException {
+        X509Certificate served = servedBy(server, session.timeoutMs());
+        if (secured) {
+            certificates.add(
+                    "name server " + server, served.getNotAfter().toInstant().toEpochMilli());
         }
     }
 

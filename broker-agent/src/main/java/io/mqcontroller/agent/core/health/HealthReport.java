@@ -16,7 +16,8 @@ public record HealthReport(
         boolean slowDisk,
         boolean readOnly,
         List<CheckFailure> failedChecks,
-        boolean noRoute) {
+        boolean noRoute,
+        ClientCensus clients) {
     /** Summarizes the sends since the start, and those of the last 10 s. */
     public record Sends(SendTally total, SendTally recent, boolean failing, String lastFailure) {}
 }

@@ -1,6 +1,10 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.companion.ProxyHeader;
+import io.mqcontroller.agent.core.health.ClientCensus;
+import io.mqcontroller.agent.rocketmq.compat.ClientVersion;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
+import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,14 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.remoting.common.TlsMode;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks a broker's listening sockets and the use of its connections, for a switchover and a stop. For any thread. */
+/** Tracks a broker's listening sockets and the use of its connections, for a switchover, a stop and the reports. For any thread. */
 @NullMarked
 public final class ClientConnections implements RequestPipeline {
     /** Clients refresh their routes every 30 s. */
@@ -30,6 +39,11 @@ public final class ClientConnections implements RequestPipeline {
 
     /** After a reset, the Java clients 5.4.0 to 5.5.1 leave hundreds of connections open that they never use again. */
     private static final long ACTIVE_PRODUCER_MS = 15_000;
+
+    private static final int MAX_EXAMPLES = 5;
+
+    /** Bounds the search for different examples, because one host can have thousands of connections. */
+    private static final int MAX_DESCRIBED = 200;
 
     private static final Set<Integer> OF_APPLICATIONS = Set.copyOf(RequestKind.codesOf(EnumSet.of(
             RequestKind.SEND,
@@ -54,7 +68,7 @@ public final class ClientConnections implements RequestPipeline {
 
     @Override
     public void execute(ChannelHandlerContext ctx, RemotingCommand request) {
-        usageOf(ctx.channel()).onRequest(request.getCode());
+        usageOf(ctx.channel()).onRequest(request);
     }
 
     /** Takes a producer's send once it is authenticated, so that no other client can delay a switchover. */
@@ -109,6 +123,40 @@ public final class ClientConnections implements RequestPipeline {
         return select(usage -> !usage.isApplication());
     }
 
+    /** Visits every connection. Brokers and tools without TLS count too, because a port that requires it would reject them. */
+    public ClientCensus census() {
+        return new ClientCensus(
+                TlsSystemConfig.tlsMode == TlsMode.ENFORCING,
+                count((channel, usage) -> channel.pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) == null),
+                count((channel, usage) ->
+                        usage.isApplication() && usage.version().orElseThrow().hasFailoverBug()));
+    }
+
+    private ClientCensus.Connections count(BiPredicate<Channel, Usage> wanted) {
+        List<Map.Entry<Channel, Usage>> found = connections.entrySet().stream()
+                // A connection has no TLS handler before its first bytes, and after its close.
+                .filter(entry -> entry.getValue().version().isPresent()
+                        && wanted.test(entry.getKey(), entry.getValue())
+                        && entry.getKey().isActive()
+                        && !ForwardedConnection.isForwarded(entry.getKey()))
+                .toList();
+        List<String> examples = found.stream()
+                .limit(MAX_DESCRIBED)
+                .map(entry -> hostOf(entry.getKey()) + " ("
+                        + entry.getValue().version().orElseThrow().text() + ")")
+                .distinct()
+                .limit(MAX_EXAMPLES)
+                .toList();
+        return new ClientCensus.Connections(found.size(), examples);
+    }
+
+    /** A PROXY header can name any text, which must not reach an operator's terminal. */
+    private static String hostOf(Channel channel) {
+        return ProxyHeader.parseAddress(RemotingHelper.parseChannelRemoteAddr(channel))
+                .map(InetSocketAddress::getHostString)
+                .orElse("unknown host");
+    }
+
     private List<Channel> select(Predicate<Usage> wanted) {
         return connections.entrySet().stream()
                 .filter(entry -> wanted.test(entry.getValue()))
@@ -127,6 +175,7 @@ public final class ClientConnections implements RequestPipeline {
     }
 
     private static final class Usage {
+        private @Nullable ClientVersion version;
         private boolean agent;
         private boolean application;
         private @Nullable ChannelHandlerContext sender;
@@ -134,7 +183,11 @@ public final class ClientConnections implements RequestPipeline {
         private long sentMs;
         private long longestPauseMs;
 
-        synchronized void onRequest(int code) {
+        synchronized void onRequest(RemotingCommand request) {
+            if (version == null) {
+                version = new ClientVersion(request.getLanguage(), request.getVersion());
+            }
+            int code = request.getCode();
             agent = agent || AgentRequest.isReserved(code);
             application = application || OF_APPLICATIONS.contains(code);
         }
@@ -148,6 +201,11 @@ public final class ClientConnections implements RequestPipeline {
 
         synchronized Optional<ChannelHandlerContext> senderAfter(long timeMs) {
             return sentMs > timeMs ? Optional.ofNullable(sender) : Optional.empty();
+        }
+
+        /** Empty before the first request. */
+        synchronized Optional<ClientVersion> version() {
+            return Optional.ofNullable(version);
         }
 
         synchronized boolean hasSent() {

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AgentState;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.health.CheckFailure;
+import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.core.health.SendWindow;
@@ -35,6 +36,7 @@ public final class HealthMonitor {
 
     private final BrokerController broker;
     private final SendCounter sends;
+    private final Supplier<ClientCensus> census;
     private final Supplier<BrokerAgent> agent;
     private final AddressChecks addresses;
     private final FollowerLoop loop = new FollowerLoop("mqagent-health", "the health check", SAMPLE_MS);
@@ -44,13 +46,20 @@ public final class HealthMonitor {
     private final RepeatedChecks<ReplicaView> replicas;
     private final RepeatedChecks<String> nameServers;
     private long samples;
+    private ClientCensus clients;
     private Set<String> logged = Set.of();
     private volatile Optional<HealthReport> report = Optional.empty();
 
     public HealthMonitor(
-            BrokerController broker, SendCounter sends, ReplicationProbe probe, Supplier<BrokerAgent> agent) {
+            BrokerController broker,
+            SendCounter sends,
+            Supplier<ClientCensus> census,
+            ReplicationProbe probe,
+            Supplier<BrokerAgent> agent) {
         this.broker = broker;
         this.sends = sends;
+        this.census = census;
+        clients = census.get();
         this.agent = agent;
         addresses = new AddressChecks(broker, probe);
         replicas = new RepeatedChecks<>(
@@ -135,11 +144,13 @@ public final class HealthMonitor {
                 Stream.concat(replicas.failures(peers(), setEpoch).stream(), ofNameServers.stream())
                         .toList(),
                 ofNameServers.size() == configured.size()
-                        && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault));
+                        && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault),
+                clients);
         report = Optional.of(now);
         if (++samples % SAMPLES_PER_ROUND == 0) {
             replicas.beginRound();
             nameServers.beginRound();
+            clients = census.get();
         }
         logChanges(now);
         return SAMPLE_MS;

@@ -4,13 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.health.ClientCensus;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
+import org.apache.rocketmq.remoting.netty.AttributeKeys;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class ClientConnectionsTest {
@@ -60,6 +66,56 @@ class ClientConnectionsTest {
 
         assertEquals(List.of(), connections.activeProducers());
         assertFalse(expectsSendsAt(11_000));
+    }
+
+    @Test
+    void theCensusCountsOpenConnectionsWithoutTlsAndNamesAFew() {
+        connect("10.0.0.1", LanguageCode.GO, 317)
+                .pipeline()
+                .addLast(NettyRemotingServer.TLS_HANDLER_NAME, new ChannelInboundHandlerAdapter());
+        connect("10.0.0.2", LanguageCode.GO, 317).finish();
+        connect("10.0.0.3", LanguageCode.JAVA, 407);
+        connect("10.0.0.3", LanguageCode.JAVA, 407);
+        assertEquals(
+                new ClientCensus.Connections(2, List.of("10.0.0.3 (Java 4.9.7)")),
+                connections.census().withoutTls());
+
+        for (int host = 0; host < 10; host++) {
+            connect("10.0.1." + host, LanguageCode.GO, 317);
+        }
+        assertEquals(12, connections.census().withoutTls().count());
+        assertEquals(5, connections.census().withoutTls().examples().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA, 481, 0, Java 5.3.4",
+        "JAVA, 493, 1, Java 5.4.0",
+        "JAVA, 515, 1, Java 5.5.1",
+        "JAVA, 517, 0, Java 5.5.2",
+        "CPP, 515, 0, CPP",
+        "JAVA, -1, 0, JAVA",
+        ", 515, 0, unknown language"
+    })
+    void theCensusKnowsTheVersionsWithAFailoverBug(LanguageCode language, int version, int affected, String text) {
+        EmbeddedChannel client = connect("no address", language, version);
+        assertEquals(affected, connections.census().withFailoverBug().count());
+        assertEquals(
+                List.of("unknown host (" + text + ")"),
+                connections.census().withoutTls().examples());
+
+        connections.execute(client.pipeline().firstContext(), RemotingCommand.createRequestCommand(OF_AGENT, null));
+        assertEquals(0, connections.census().withFailoverBug().count(), "another broker");
+    }
+
+    private EmbeddedChannel connect(String host, LanguageCode language, int version) {
+        EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        client.attr(AttributeKeys.REMOTE_ADDR_KEY).set(host + ":40000");
+        RemotingCommand heartbeat = RemotingCommand.createRequestCommand(RequestCode.HEART_BEAT, null);
+        heartbeat.setLanguage(language);
+        heartbeat.setVersion(version);
+        connections.execute(client.pipeline().firstContext(), heartbeat);
+        return client;
     }
 
     private boolean expectsSendsAt(long timeMs) {

@@ -1,0 +1,95 @@
+package io.mqcontroller.mqctl.doctor;
+
+import io.mqcontroller.proto.controller.GroupDetails;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.ReplicaHealth;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects which servers require TLS, for each kind of port. The controllers' main port is reported with their authentication. */
+@NullMarked
+final class TlsModes {
+    static final String REQUIRING_TLS = "see \"Requiring TLS of applications\" in docs/security.md";
+    private static final String WHAT = "TLS";
+
+    enum Port {
+        HTTP("the controllers' HTTP ports", "set httpTlsMode = enforcing", "upgrade the controllers"),
+        BROKER(
+                "the brokers' client ports",
+                REQUIRING_TLS,
+                "only a running agent after 0.5.0 reports its mode and its clients"),
+        NAME_SERVER("the name servers", REQUIRING_TLS, "give --namesrv, and check that each one responds");
+
+        private final String text;
+        private final String ifOptional;
+        private final String ifUnknown;
+
+        Port(String text, String ifOptional, String ifUnknown) {
+            this.text = text;
+            this.ifOptional = ifOptional;
+            this.ifUnknown = ifUnknown;
+        }
+    }
+
+    enum Mode {
+        REQUIRED,
+        OPTIONAL,
+        UNKNOWN
+    }
+
+    private final Map<Port, Map<Mode, List<String>>> servers = new EnumMap<>(Port.class);
+
+    void add(Port port, String server, Mode mode) {
+        servers.computeIfAbsent(port, first -> new EnumMap<>(Mode.class))
+                .computeIfAbsent(mode, first -> new ArrayList<>())
+                .add(server);
+    }
+
+    void addController(String id, Map<String, String> configuration) {
+        String mode = configuration.get("httpTlsMode");
+        if (!"0".equals(configuration.get("httpListenPort"))) {
+            add(Port.HTTP, id, mode == null ? Mode.UNKNOWN : requiredIf(mode.equalsIgnoreCase("enforcing")));
+        }
+    }
+
+    void addBrokers(List<GroupDetails> groups) {
+        for (GroupDetails group : groups) {
+            for (ReplicaDetails replica : group.getReplicasList()) {
+                ReplicaHealth health = replica.getHealth();
+                add(
+                        Port.BROKER,
+                        replica.getAddress(),
+                        health.hasClients() ? requiredIf(health.getClients().getTlsRequired()) : Mode.UNKNOWN);
+            }
+        }
+    }
+
+    private static Mode requiredIf(boolean required) {
+        return required ? Mode.REQUIRED : Mode.OPTIONAL;
+    }
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        servers.forEach((port, byMode) -> byMode.forEach((mode, names) ->
+                findings.add(finding(port, mode, byMode.size() == 1 ? "" : " at " + Finding.some(names)))));
+        if (servers.containsKey(Port.BROKER)) {
+            if (!servers.containsKey(Port.NAME_SERVER)) {
+                findings.add(finding(Port.NAME_SERVER, Mode.UNKNOWN, ""));
+            }
+            // No setting changes this, so a warning would make --strict fail on every cluster.
+            findings.add(new Finding(WHAT, "replication is not encrypted; keep haListenPort on a trusted network", ""));
+        }
+        return findings;
+    }
+
+    private static Finding finding(Port port, Mode mode, String where) {
+        return switch (mode) {
+            case REQUIRED -> new Finding(WHAT, "required by " + port.text + where, "");
+            case OPTIONAL -> Finding.warn(WHAT, port.text + where + " accept plaintext", port.ifOptional);
+            case UNKNOWN -> Finding.warn(WHAT, "unknown for " + port.text + where, port.ifUnknown);
+        };
+    }
+}

@@ -110,7 +110,7 @@ final class Call implements ClientRequest {
     void countIn(SendCounter sends, SendOutcome outcome, @Nullable String remark) {
         if (arrival.isOwnSend() && arrival.isProducersSend() && counted.compareAndSet(false, true)) {
             SendOutcome seen = outcome != SendOutcome.INVALID && isAbandoned() ? SendOutcome.ABANDONED : outcome;
-            if (!seen.isFailure() || !deadline.ofRetry()) {
+            if (!seen.isFailure() || (!deadline.ofRetry() && sends.isNewFailure(arrival.messageId(), deadlineMs()))) {
                 sends.count(seen, remark);
             }
         }

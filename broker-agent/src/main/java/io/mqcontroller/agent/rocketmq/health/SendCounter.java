@@ -1,9 +1,11 @@
 package io.mqcontroller.agent.rocketmq.health;
 
+import io.mqcontroller.agent.core.health.FailedMessages;
 import io.mqcontroller.agent.core.health.SendOutcome;
 import io.mqcontroller.agent.core.health.SendTally;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -24,6 +26,7 @@ public final class SendCounter {
             "accurate timer message is not enabled");
 
     private final AtomicLongArray counts = new AtomicLongArray(SendOutcome.values().length);
+    private final FailedMessages failed = new FailedMessages();
     private volatile String lastFailure = "";
 
     /** An unknown code is a failure. */
@@ -41,6 +44,11 @@ public final class SendCounter {
                         ? SendOutcome.INVALID
                         : SendOutcome.REJECTED;
         };
+    }
+
+    /** Notes a failed attempt, and returns whether it is the first of its send. */
+    public synchronized boolean isNewFailure(Optional<String> message, long deadlineMs) {
+        return message.map(id -> failed.add(id, deadlineMs)).orElse(true);
     }
 
     /** @param remark of the response, if there is one */

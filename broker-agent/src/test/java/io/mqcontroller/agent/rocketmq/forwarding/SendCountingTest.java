@@ -68,4 +68,14 @@ class SendCountingTest extends RoutingFixture {
                 SendOutcome.INVALID,
                 SendCounter.outcomeOf(RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, remark)));
     }
+
+    @Test
+    void abandonedAttemptsFailOnceWithinTheClientsTimeout() throws Exception {
+        client.channel().close().sync();
+        for (int second = 0; second < 4; second++) {
+            arrive(send("a"));
+            nowMs.addAndGet(1_000);
+        }
+        assertEquals(2, forwarding.admission().sends().total().abandoned());
+    }
 }

@@ -15,6 +15,11 @@ mqcontroller_operators: [admin]
 # A run renews the certificates that expire within 30 days.
 mqcontroller_certificate_days: 825
 
+# The sample inventory turns both on. Brokers and name servers then reject clients without TLS, and a send that the slaves or the
+# disk have not confirmed is an error (failUnconfirmedSends).
+mqcontroller_require_tls: false
+mqcontroller_fail_unconfirmed_sends: false
+
 # Keys that are added to the configuration files. A broker's replace those of conf/broker-safe.conf.
 mqcontroller_controller_settings: {}
 mqcontroller_namesrv_settings: {}

@@ -78,6 +78,7 @@
         argv: >-
           {{ [mqcontroller_home ~ '/bin/mqctl', 'security', 'update', '-o', 'json', '-c', mqcontroller_work ~ '/controllers.conf',
               '--out', mqcontroller_secured, '--install-dir', mqcontroller_etc, '--days', mqcontroller_certificate_days | string]
+             + ['--require-tls' if mqcontroller_require_tls | bool else '--no-require-tls']
              + mqcontroller_groups | map('regex_replace', '^(.+)$', '--broker=' ~ mqcontroller_work ~ '/group-\1.conf') | list
              + mqcontroller_operators | map('regex_replace', '^', '--operator=') | list }}
       register: mqcontroller_generated

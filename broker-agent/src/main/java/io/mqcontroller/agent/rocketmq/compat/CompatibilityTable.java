@@ -101,6 +101,7 @@ public final class CompatibilityTable {
                 "store/queue/RocksDBConsumeQueueStore",
                 "rocksDBStorage",
                 type("store/rocksdb/ConsumeQueueRocksDBStorage")),
+        NATIVE_DATABASE("common/config/AbstractRocksDBStorage", "db", "Lorg/rocksdb/RocksDB;"),
         QUEUE_ENDS_IN_WRITING("store/queue/RocksDBConsumeQueueStore", "tempTopicQueueMaxOffsetMap", "Ljava/util/Map;"),
         QUEUE_OFFSETS(
                 "store/queue/RocksDBConsumeQueueStore",

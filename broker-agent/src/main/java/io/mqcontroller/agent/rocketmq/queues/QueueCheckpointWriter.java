@@ -107,6 +107,10 @@ final class QueueCheckpointWriter {
     private void writeOrRemove(long closedAt) {
         try {
             if (running) {
+                if (closedAt != QueueCheckpoint.OPEN) {
+                    // The next start checks no entry.
+                    syncLoaded(syncedUntil);
+                }
                 write(closedAt);
             }
         } catch (IOException | RuntimeException | InternalError e) {

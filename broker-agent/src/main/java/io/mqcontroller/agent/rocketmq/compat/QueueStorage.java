@@ -13,6 +13,9 @@ import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.ConsumeQueueStore;
 import org.apache.rocketmq.store.queue.RocksDBConsumeQueueStore;
+import org.apache.rocketmq.store.rocksdb.ConsumeQueueRocksDBStorage;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -123,13 +126,30 @@ public record QueueStorage(DefaultMessageStore store) {
         return store.getQueueStore() instanceof RocksDBConsumeQueueStore queues && StoreInternals.isWriting(queues);
     }
 
-    public void sync(List<ConsumeQueueInterface> written) throws IOException {
+    /** Makes the queues in RocksDB survive a crash as they are now. RocketMQ writes them without a write-ahead log. */
+    public void flushDatabase() throws IOException {
         if (store.getQueueStore() instanceof RocksDBConsumeQueueStore queues) {
-            try {
-                StoreInternals.databaseOf(queues).flushWAL();
+            ConsumeQueueRocksDBStorage database = StoreInternals.databaseOf(queues);
+            // RocketMQ's own flush omits the table of offsets in 5.3.0.
+            RocksDB tables = (RocksDB) HiddenAccess.get(CompatibilityTable.Hidden.NATIVE_DATABASE, database);
+            if (!database.hold()) {
+                throw new IOException("the queues in RocksDB are closed; rocksdb.log has the cause");
+            }
+            try (FlushOptions options = new FlushOptions()) {
+                tables.flush(
+                        options.setWaitForFlush(true).setAllowWriteStall(true),
+                        List.of(database.getDefaultCFHandle(), database.getOffsetCFHandle()));
             } catch (RocksDBException e) {
                 throw new IOException(e);
+            } finally {
+                database.release();
             }
+        }
+    }
+
+    public void sync(List<ConsumeQueueInterface> written) throws IOException {
+        if (isRocksDb() && !written.isEmpty()) {
+            flushDatabase();
             return;
         }
         for (ConsumeQueueInterface queue : written) {

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -67,6 +68,10 @@ final class EntryComparison {
         while (!left.isEmpty() && !loop.isEnded() && System.nanoTime() - beganNanos < WORK_NANOS) {
             Range range = left.getFirst();
             long next = comparePage(master.get(), range);
+            if (!followed.get().equals(master)) {
+                // A correction may have been cancelled.
+                return IDLE_MS;
+            }
             left.removeFirst();
             if (next > range.from() && next < range.end()) {
                 left.addLast(new Range(range.queue(), next, range.end()));
@@ -82,9 +87,10 @@ final class EntryComparison {
     /** Returns the offset at which to continue. */
     private long comparePage(MasterQueues master, Range range) throws Exception {
         QueueId id = range.queue();
+        BooleanSupplier cancelled = () -> !followed.get().equals(Optional.of(master));
         long next = range.end();
         for (QueueEntry theirs : master.entries(id, range.from())) {
-            if (theirs.offset() < range.end() && maintenance.differsAfterCorrection(id, theirs)) {
+            if (theirs.offset() < range.end() && maintenance.differsAfterCorrection(id, theirs, cancelled)) {
                 if (theirs.offset() > range.from()) {
                     // A master checks the first entry of each response.
                     return theirs.offset();

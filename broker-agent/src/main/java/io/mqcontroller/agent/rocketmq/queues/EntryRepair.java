@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares existing queue entries with their messages in every field, and corrects them in place. A corrected entry has no filter
- * bitmap, so that a filter is evaluated on its message. Queues in RocksDB have checksums, and are left alone.
+ * bitmap, so that a filter is evaluated on its message. Queues in RocksDB are only compared.
  */
 @NullMarked
 final class EntryRepair {
@@ -52,6 +52,18 @@ final class EntryRepair {
         return derived != null
                 && derived.offset() == offset
                 && correct(id, derived, message.orElseThrow().getStoreTimestamp(), false);
+    }
+
+    /** Whether the message at this position belongs at this offset, and the entry there does not describe it. */
+    boolean isWrong(QueueId id, long offset, long position) {
+        return queues.derivedAt(id, position)
+                .filter(derived -> derived.offset() == offset && position >= queues.deletedBefore(id))
+                .filter(derived -> !matches(
+                        id,
+                        queues.listed(id).get(offset),
+                        derived,
+                        store.getCommitLog().pickupStoreTimestamp(position, derived.size())))
+                .isPresent();
     }
 
     private boolean correct(QueueId id, QueueEntry derived, long storedAtWallMs, boolean onlyTorn) throws IOException {

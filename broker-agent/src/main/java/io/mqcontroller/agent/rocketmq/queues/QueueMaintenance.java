@@ -105,6 +105,8 @@ final class QueueMaintenance {
                 throw new IOException("its damaged queues cannot be rebuilt: " + e.getMessage(), e);
             }
         }
+        // The recovery may have truncated the queues.
+        new QueueStorage(store).flushDatabase();
         recovered = true;
         checkpoints.start(syncedAtStart);
     }
@@ -119,11 +121,21 @@ final class QueueMaintenance {
     }
 
     /** Corrects an entry of a slave from its commit log, if it differs from the master's. Returns whether the master's is suspect. */
-    synchronized boolean differsAfterCorrection(QueueId id, QueueEntry master) throws IOException {
-        return !closed
-                && queues.differs(id, master)
-                && !entries.correct(id, master.offset(), master.position())
-                && !EntryRepair.holdsDueTimes(id);
+    synchronized boolean differsAfterCorrection(QueueId id, QueueEntry master, BooleanSupplier cancelled)
+            throws Exception {
+        if (closed || !queues.differs(id, master)) {
+            return false;
+        }
+        if (new QueueStorage(store).isRocksDb() && entries.isWrong(id, master.offset(), master.position())) {
+            // RocksDB would take a corrected entry for the end of its queue.
+            long from = Math.max(0, Math.min(queues.state(id).firstPosition(), master.position()));
+            rebuild(
+                    draft -> RebuildPlan.writeFromLog(store, draft, Map.of(id, new RebuildPlan.Replay(from, 0))),
+                    List.of(),
+                    cancelled);
+            return false;
+        }
+        return !entries.correct(id, master.offset(), master.position()) && !EntryRepair.holdsDueTimes(id);
     }
 
     /** Stores a master's records, unless a truncation or a promotion has come first. */
@@ -222,6 +234,7 @@ final class QueueMaintenance {
             dispatcher.whilePaused(queues::finishAppended);
         }
         boolean shortensQueues = dispatched || (storage.isRocksDb() && end < storage.writtenUntil());
+        Map<QueueId, QueueEntry> ends = shortensQueues ? queues.endsAtRisk(end) : Map.of();
         try {
             truncation.run();
         } finally {
@@ -231,7 +244,12 @@ final class QueueMaintenance {
         }
         if (shortensQueues) {
             openAll();
-            dispatcher.whilePaused(() -> queues.deleteEmptied(end));
+            dispatcher.whilePaused(() -> {
+                queues.restoreEnds(ends);
+                queues.deleteEmptied(end);
+            });
+            // After a crash, the truncated entries would return in the place of the next ones.
+            storage.flushDatabase();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -89,6 +90,11 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
             return false;
         }
         QueueState own = queues.state(id);
+        boolean endWasLost = expected.lastPosition() >= store.getMaxPhyOffset();
+        // RocketMQ's recovery may truncate a queue in RocksDB too far, or not at all.
+        if (own.lastPosition() >= store.getMaxPhyOffset() || (endWasLost && new QueueStorage(store).isRocksDb())) {
+            return false;
+        }
         // Without unexpired messages, only the checkpoint tells a deleted queue from its successor.
         if ((own.end() > expected.end() || own.equals(QueueState.UNKNOWN))
                 && own.first() == own.end()
@@ -102,7 +108,6 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         if (expected.end() == 0) {
             return true;
         }
-        boolean endWasLost = expected.lastPosition() >= store.getMaxPhyOffset();
         return (endWasLost || own.end() >= expected.end())
                 && has(id, expected.first(), expected.firstPosition())
                 && has(id, expected.end() - 1, expected.lastPosition());
@@ -111,7 +116,6 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
     /** Entries of lost messages can survive behind a lost page. RocketMQ finds them again when the queue has grown up to them. */
     private boolean endsInResidue(QueueId id, QueueState own) {
         return own.lastPosition() != QueueState.NO_POSITION
-                && own.lastPosition() < store.getMaxPhyOffset()
                 && queues.derivedAt(id, own.lastPosition())
                         .filter(entry -> (own.batch() ? entry.nextOffset() : entry.offset() + 1) == own.end())
                         .isEmpty();

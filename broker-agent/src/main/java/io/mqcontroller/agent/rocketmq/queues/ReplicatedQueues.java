@@ -48,6 +48,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     private final LackingQueues lacking;
     private final EntryComparison entries;
     private final KeyIndexCatchUp keyIndex;
+    private final RecoveryGap gap;
     private final boolean supported;
     private final SlaveComparisons slaves =
             new SlaveComparisons(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2), System::nanoTime);
@@ -74,6 +75,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
                 .filter(QueueFollower::hasEqualStates)
                 .map(QueueFollower::master));
         keyIndex = new KeyIndexCatchUp(store, queues);
+        gap = new RecoveryGap(store);
         supported = new QueueStorage(store).isSupported();
     }
 
@@ -105,6 +107,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     @Override
     public void dispatch(DispatchRequest message) throws RocksDBException {
         if (supported) {
+            gap.beforeDispatch(message);
             maintenance.unsynced().beforeDispatch(message);
             dispatcher.dispatch(message);
         }

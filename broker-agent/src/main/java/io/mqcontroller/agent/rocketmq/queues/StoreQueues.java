@@ -310,6 +310,37 @@ final class StoreQueues {
         ends.forget(queue);
     }
 
+    /**
+     * The last entries that a truncation at this position must keep, of the queues in which it may remove too many. In RocksDB, RocketMQ
+     * ends its binary search for the new end as soon as it meets the first truncated message.
+     */
+    Map<QueueId, QueueEntry> endsAtRisk(long position) {
+        Map<QueueId, QueueEntry> last = new HashMap<>();
+        if (storage.isRocksDb()) {
+            new LogMessages(store)
+                    .at(position)
+                    .map(this::entriesOf)
+                    .orElse(Map.of())
+                    .forEach(
+                            (id, first) -> entry(find(id), first.offset() - 1).ifPresent(entry -> last.put(id, entry)));
+        }
+        return last;
+    }
+
+    /** A truncation in RocksDB only moves a queue's end, so the last entry brings back those before it. */
+    void restoreEnds(Map<QueueId, QueueEntry> last) throws IOException {
+        for (Map.Entry<QueueId, QueueEntry> queue : last.entrySet()) {
+            QueueEntry entry = queue.getValue();
+            if (end(find(queue.getKey())) <= entry.offset()) {
+                append(
+                        queue.getKey(),
+                        entry,
+                        store.getCommitLog().pickupStoreTimestamp(entry.position(), entry.size()));
+                finishAppended();
+            }
+        }
+    }
+
     /** Deletes the queues that have lost all their messages to a truncation at this position, and that RocketMQ leaves unusable. */
     void deleteEmptied(long position) throws IOException {
         List<QueueId> emptied = store.getConsumeQueueTable().values().stream()

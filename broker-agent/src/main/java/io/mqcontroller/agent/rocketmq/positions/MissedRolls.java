@@ -124,7 +124,8 @@ final class MissedRolls {
         checkedUntilMs = Math.min(checkedUntilMs, readMs);
         if (readMs != prunedAtMs) {
             prunedAtMs = readMs;
-            missed.entrySet().removeIf(roll -> roll.getKey().dueMs() < readMs);
+            // The latest deliveries may still be truncated.
+            missed.entrySet().removeIf(roll -> roll.getKey().dueMs() < readMs - slots.slackMs());
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.common.UtilAll;
@@ -309,6 +310,29 @@ class TimerSchedulerTest extends StoreScenario {
         within("the copy is scheduled").until(() -> timer.getCommitQueueOffset() > end);
         assertEquals("not rolled", queue.read(end).orElseThrow().getMsg().getProperty("UNIQ_KEY"));
         assertEquals(end + 1, queue.end());
+    }
+
+    @Test
+    void aMissedRollOutlastsADeliveryThatIsTruncated() throws IOException {
+        useWindowOfAMinute();
+        sendBeyondTheWindow("not rolled", 0);
+        long dueMs = masterTimeMs + 3_600_000;
+        // A message that is scheduled after a read time shows that the slave has acted on that time.
+        long position = 1;
+        for (long readMs : List.of(dueMs, dueMs, dueMs + 2_000, dueMs + 2_000, dueMs - 1_000)) {
+            send("delivered", 1, 0);
+            followMasterTo(++position, readMs);
+        }
+
+        send("overdue", 1, 0);
+        long end = position + 1;
+
+        scheduler.lead();
+
+        within("the backlog is scheduled").until(() -> timer.getCommitQueueOffset() >= end);
+        awaitDispatch();
+        assertEquals(Optional.of("not rolled"), new TimerQueue(store).read(end).map(copy -> copy.getMsg()
+                .getProperty("UNIQ_KEY")));
     }
 
     /** A page can end after any word of an entry. */

@@ -5,43 +5,35 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
+import io.mqcontroller.agent.rocketmq.positions.BrokerScenario;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
-import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
-import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.apache.rocketmq.store.DefaultMessageStore;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("stores")
-class MasterServicesTest extends StoreScenario {
+class MasterServicesTest extends BrokerScenario {
     private final WritePermit permit = new WritePermit();
     private final WritesInProgress writes = new WritesInProgress(permit);
 
-    private DefaultMessageStore store;
-    private BrokerController broker;
     private MasterServices services;
+
+    MasterServicesTest() {
+        super("brokerIP1=127.0.0.1", "transactionOpBatchInterval=3600000");
+    }
 
     @BeforeEach
     void lead() throws Exception {
-        StoreReplica replica = new StoreReplica(folder, 1, replicas);
-        replica.restart(false);
-        replica.lead(1, Set.of(1L));
-        store = replica.store();
-        broker = UnstartedBroker.in(folder, "brokerIP1=127.0.0.1", "transactionOpBatchInterval=3600000");
-        broker.setMessageStore(store);
         Method createTransactionService = BrokerController.class.getDeclaredMethod("initialTransaction");
         createTransactionService.setAccessible(true);
         createTransactionService.invoke(broker);
@@ -55,11 +47,6 @@ class MasterServicesTest extends StoreScenario {
                         List.of(new OwnWrites(store, writes, permitted::mayAppend, services::areRunning), permitted));
         services.prepare();
         permit.grantWithoutEnd(1);
-    }
-
-    @AfterEach
-    void stop() {
-        UnstartedBroker.stop(broker);
     }
 
     @Test

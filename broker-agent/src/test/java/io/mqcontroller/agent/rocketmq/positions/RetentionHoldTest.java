@@ -6,22 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
-import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
-import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.common.topic.TopicValidator;
-import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerMetrics;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,18 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lowers the retention of a running store below the age of its files. The second file holds the pending message. */
 @NullMarked
 @Tag("stores")
-class RetentionHoldTest extends StoreScenario {
-    private DefaultMessageStore store;
-    private BrokerController broker;
+class RetentionHoldTest extends BrokerScenario {
     private TimerMessageStore timer;
     private long fileBytes;
 
     @BeforeEach
     void open() throws Exception {
-        StoreReplica replica = new StoreReplica(folder, 1, replicas);
-        replica.restart(false);
-        replica.lead(1, Set.of(1L));
-        store = replica.store();
         store.getMessageStoreConfig().setTimerFlushIntervalMs(60_000);
         fileBytes = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
         timer = new TimerMessageStore(
@@ -52,17 +39,10 @@ class RetentionHoldTest extends StoreScenario {
                 new TimerMetrics(folder.resolve("timermetrics").toString()),
                 null);
         assertTrue(timer.load());
-        broker = UnstartedBroker.in(folder);
-        broker.setMessageStore(store);
         broker.setTimerMessageStore(timer);
         assertTrue(broker.getScheduleMessageService().load());
         new ServicePositions(broker, store).onLoaded();
         timer.start();
-    }
-
-    @AfterEach
-    void stop() {
-        UnstartedBroker.stop(broker);
     }
 
     @ParameterizedTest
@@ -90,11 +70,9 @@ class RetentionHoldTest extends StoreScenario {
 
     private void assertHeld(String topic, Map<String, String> properties) {
         fillUntil(fileBytes);
-        MessageExtBrokerInner pending = StoreReplica.message("pending", properties);
-        pending.setTopic(topic);
-        assertTrue(store.putMessage(pending).isOk());
+        append(topic, properties);
         fillUntil(3 * fileBytes);
-        within("the log is dispatched").until(() -> store.getReputFromOffset() == store.getMaxPhyOffset());
+        awaitDispatch();
         for (int i = 0; i < 3; i++) {
             assertTrue(store.getCommitLog()
                     .getMappedFileQueue()

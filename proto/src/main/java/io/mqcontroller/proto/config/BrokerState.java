@@ -80,7 +80,7 @@ public enum BrokerState {
 
     /** A rebuild keeps it. */
     IDENTITY(LOCAL, "brokerIdentity", ""),
-    /** With {@code checkpoint-parts}, the list of the store's volumes. */
+    /** With {@code checkpoint-parts}, the list of the store's volumes, and {@code checkpoint-progress}, earlier positions of its services. */
     RECOVERY_CHECKPOINT(LOCAL, "checkpoint", ""),
     PROCESS_FILES(LOCAL, "abort lock companion agent-probe", ""),
     /** Saved tails, and the stores that rebuilds have set aside. A rebuild keeps them. */

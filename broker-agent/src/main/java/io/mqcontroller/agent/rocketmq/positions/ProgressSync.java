@@ -18,12 +18,13 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the broker's progress off the disk until the commit log that it covers is synced. The timer, the delay levels, pop revival and the
- * transaction check write a message again, and then move past the original. A power cut that keeps the position and loses the copy loses
- * the message.
+ * Delays each save of a service's position until the commit log is synced. The timer, the delay levels, pop revival and the transaction
+ * check append a copy of a message, and then move past the original. If a power cut kept the new position but not the copy, the message
+ * would never be delivered.
  *
- * <p>Each position is captured first, then waits for the log, and only then enters a file or a mapping, which the kernel may write at any
- * time. That holds in every role, and costs no sync per message. It needs {@code SYNC_FLUSH}. For any thread.
+ * <p>A save takes a snapshot, waits for the log, and then writes the snapshot. Even an unsynced write must wait, because the kernel may
+ * flush it at any time. This applies to masters and slaves with {@code SYNC_FLUSH}. {@link ProgressRewind} keeps the same rule across a
+ * truncation. For any thread.
  */
 @NullMarked
 public final class ProgressSync {

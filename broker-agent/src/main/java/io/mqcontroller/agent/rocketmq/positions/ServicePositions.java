@@ -2,17 +2,20 @@ package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.positions.Progress.Key;
+import io.mqcontroller.agent.rocketmq.positions.Progress.Kind;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.agent.runtime.AgentFailure;
+import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
-import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageUtil;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.common.PopAckConstants;
-import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -21,15 +24,17 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
 
 /**
  * Moves the positions of the broker's services back to the ends of their queues, after a truncation and before a promotion. A service
- * whose position lies beyond that end would skip the messages that are stored next.
+ * whose position lies beyond that end would skip the messages that are stored next. {@link ProgressRewind} also moves them back
+ * before the deliveries that a truncation removes.
  */
 public final class ServicePositions implements ReplicatedState {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final String CLIENT = "end of the queue";
 
     private final BrokerController broker;
     private final DefaultMessageStore store;
     private final Optional<TimerMessageStore> timer;
+    private final LiveProgress live;
+    private volatile Optional<ProgressRewind> rewind = Optional.empty();
 
     /** Empty unless the broker schedules with its timer wheel. */
     private volatile Optional<TimerScheduler> scheduler = Optional.empty();
@@ -37,6 +42,7 @@ public final class ServicePositions implements ReplicatedState {
     public ServicePositions(BrokerController broker, DefaultMessageStore store) {
         this.broker = broker;
         this.store = store;
+        live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
     }
 
@@ -53,10 +59,31 @@ public final class ServicePositions implements ReplicatedState {
         ((AgentStoreConfig) store.getMessageStoreConfig()).extendRetentionBy(hold::effectiveHours);
     }
 
+    /** To be called when the store has started, and before it has a role. */
+    public void start(SyncedCopies files, ScheduledExecutorService thread) {
+        long periodMs = ProgressRewind.SAMPLE_PERIOD_MS;
+        thread.scheduleWithFixedDelay(
+                AgentFailure.ifBreaks(startRewind(files)::update, new BrokerLog()),
+                periodMs,
+                periodMs,
+                TimeUnit.MILLISECONDS);
+    }
+
+    ProgressRewind startRewind(SyncedCopies files) {
+        ProgressRewind started = new ProgressRewind(store, live, files);
+        started.start();
+        rewind = Optional.of(started);
+        return started;
+    }
+
     /** A slave also truncates after each start, if only at the end of its log. */
     @Override
     public void truncate(long end, Runnable truncation) {
-        truncation.run();
+        if (rewind.isPresent()) {
+            rewind.get().truncate(end, truncation);
+        } else {
+            truncation.run();
+        }
         scheduler.ifPresent(TimerScheduler::onTruncation);
         if (store.getReputFromOffset() >= store.getMaxPhyOffset()) {
             limitOffsets();
@@ -88,38 +115,21 @@ public final class ServicePositions implements ReplicatedState {
     }
 
     private void limitOffsets() {
-        String checker = TransactionalMessageUtil.buildConsumerGroup();
-        limit(checker, TransactionalMessageUtil.buildHalfTopic(), 0);
-        limit(checker, TransactionalMessageUtil.buildOpTopic(), 0);
-        // Pop revival stores the last offset that it has read, not the next.
-        limit(
-                PopAckConstants.REVIVE_GROUP,
-                PopAckConstants.buildClusterReviveTopic(broker.getBrokerConfig().getBrokerClusterName()),
-                1);
-        limitDelayLevels();
-    }
-
-    private void limit(String group, String topic, int beforeEnd) {
-        ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
-        Optional.ofNullable(offsets.queryOffset(group, topic)).orElse(Map.of()).forEach((queue, offset) -> {
-            long limited = limited(topic, queue, offset + beforeEnd) - beforeEnd;
-            if (limited < offset) {
-                offsets.commitOffset(CLIENT, group, topic, queue, limited);
+        boolean movedLevel = false;
+        for (Map.Entry<Key, Long> position : live.readOffsets().entrySet()) {
+            Key key = position.getKey();
+            boolean level = key.kind() == Kind.DELAY_LEVEL;
+            int queue = level ? ScheduleMessageService.delayLevel2QueueId(key.number()) : key.number();
+            int beforeNext = key.kind() == Kind.POP_REVIVAL ? 1 : 0;
+            long limited = limited(live.topicOf(key.kind()), queue, position.getValue() + beforeNext) - beforeNext;
+            if (limited < position.getValue()) {
+                live.move(key, limited);
+                movedLevel |= level;
             }
-        });
-    }
-
-    private void limitDelayLevels() {
-        ScheduleMessageService delays = broker.getScheduleMessageService();
-        Map<Integer, Long> before = Map.copyOf(delays.getOffsetTable());
-        delays.getOffsetTable()
-                .replaceAll((level, offset) -> limited(
-                        TopicValidator.RMQ_SYS_SCHEDULE_TOPIC,
-                        ScheduleMessageService.delayLevel2QueueId(level),
-                        offset));
-        if (!before.equals(delays.getOffsetTable())) {
+        }
+        if (movedLevel) {
             // The service reads its file again when it starts.
-            delays.persist();
+            broker.getScheduleMessageService().persist();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
@@ -14,6 +15,8 @@ final class SyncedCheckpoint extends TimerCheckpoint {
     private final ProgressSync sync;
     private volatile @Nullable Thread ignored;
     private volatile Consumer<TimerCheckpoint> limit = snapshot -> {};
+    private final AtomicLong flushes = new AtomicLong();
+    private long writtenFlush;
     private boolean closed;
 
     private SyncedCheckpoint(TimerCheckpoint file, ProgressSync sync) {
@@ -56,14 +59,17 @@ final class SyncedCheckpoint extends TimerCheckpoint {
         if (Thread.currentThread().equals(ignored)) {
             return;
         }
+        long flush = flushes.incrementAndGet();
         TimerCheckpoint snapshot = snapshot();
         if (sync.awaitLog()) {
-            write(snapshot);
+            write(snapshot, flush);
         }
     }
 
-    private synchronized void write(TimerCheckpoint snapshot) {
-        if (!closed) {
+    /** A flush that began before a rewind must not overwrite it. */
+    private synchronized void write(TimerCheckpoint snapshot, long flush) {
+        if (!closed && flush > writtenFlush) {
+            writtenFlush = flush;
             copy(snapshot, file);
             file.flush();
         }

@@ -201,6 +201,17 @@ public final class BrokerTables implements ReplicatedState {
         stopFollowing();
     }
 
+    /** A truncation may move offsets back, and the master sends only those that it has changed itself. */
+    @Override
+    public void truncate(long end, Runnable truncation) {
+        boolean shortens = end < broker.getMessageStore().getMaxPhyOffset();
+        truncation.run();
+        MetadataSync now = copy;
+        if (shortens && now != null && now.complete()) {
+            now.fetchAllOffsetsAgain();
+        }
+    }
+
     private synchronized void stopFollowing() {
         endCopy(null);
         copy = null;

@@ -5,25 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
-import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.LongConsumer;
-import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.PopAckConstants;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.common.topic.TopicValidator;
-import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
@@ -38,29 +34,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Plays a slow disk by stopping RocketMQ's flush thread. What a file contains could reach the disk at any time. */
 @NullMarked
 @Tag("stores")
-class ProgressSyncTest extends StoreScenario {
+class ProgressSyncTest extends BrokerScenario {
     private static final String HALF = TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC;
     private static final String CHECKER = MixAll.CID_SYS_RMQ_TRANS;
 
-    private DefaultMessageStore store;
-    private BrokerController broker;
+    ProgressSyncTest() {
+        super(FlushDiskType.SYNC_FLUSH);
+    }
 
     @BeforeEach
-    void open() throws Exception {
-        StoreReplica replica =
-                new StoreReplica(folder, 1, replicas).with(config -> config.setFlushDiskType(FlushDiskType.SYNC_FLUSH));
-        replica.restart(false);
-        replica.lead(1, Set.of(1L));
-        store = replica.store();
+    void stopSyncing() {
         store.getCommitLog().getFlushManager().shutdown();
-        broker = UnstartedBroker.in(folder);
-        broker.setMessageStore(store);
     }
 
     @AfterEach
-    void stop() {
+    void sync() {
         store.flush();
-        UnstartedBroker.stop(broker);
     }
 
     @Test
@@ -76,6 +65,25 @@ class ProgressSyncTest extends StoreScenario {
                 broker.getTimerCheckpoint()::setLastReadTimeMs,
                 timer.getTimerCheckpoint()::flush,
                 () -> ByteBuffer.wrap(Files.readAllBytes(file)).getLong());
+    }
+
+    @Test
+    void aSlowFlushOfTheTimerDoesNotUndoALaterOne() throws Exception {
+        TimerCheckpoint file = new TimerCheckpoint();
+        SyncedCheckpoint checkpoint = SyncedCheckpoint.addTo(
+                new TimerMessageStore(store, store.getMessageStoreConfig(), file, null, null), new ProgressSync(store));
+        appendUnsynced();
+        checkpoint.setLastReadTimeMs(2);
+        FutureTask<?> slow = runUntilBlocked(checkpoint::flush);
+
+        // Lets the second flush overtake the first.
+        store.getMessageStoreConfig().setFlushDiskType(FlushDiskType.ASYNC_FLUSH);
+        checkpoint.setLastReadTimeMs(1);
+        checkpoint.flush();
+        store.flush();
+        slow.get();
+
+        assertEquals(1, file.getLastReadTimeMs());
     }
 
     @Test

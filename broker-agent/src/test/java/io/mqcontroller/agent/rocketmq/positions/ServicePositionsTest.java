@@ -1,56 +1,52 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
-import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
-import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import io.mqcontroller.agent.store.SyncedCopies;
+import io.mqcontroller.proto.config.StoreFiles;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.PopAckConstants;
-import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.common.topic.TopicValidator;
-import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.FlushDiskType;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("stores")
-class ServicePositionsTest extends StoreScenario {
+class ServicePositionsTest extends BrokerScenario {
     private static final String HALF = TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC;
     private static final String OUTCOMES = TopicValidator.RMQ_SYS_TRANS_OP_HALF_TOPIC;
     private static final String REVIVAL = PopAckConstants.buildClusterReviveTopic("DefaultCluster");
 
-    private DefaultMessageStore store;
-    private BrokerController broker;
     private ConsumerOffsetManager offsets;
     private ServicePositions positions;
 
+    ServicePositionsTest() {
+        super(FlushDiskType.SYNC_FLUSH);
+    }
+
     @BeforeEach
-    void open() throws Exception {
-        StoreReplica replica = new StoreReplica(folder, 1, replicas);
-        replica.restart(false);
-        replica.lead(1, Set.of(1L));
-        store = replica.store();
-        broker = UnstartedBroker.in(folder);
-        broker.setMessageStore(store);
+    void open() {
         offsets = broker.getConsumerOffsetManager();
         positions = new ServicePositions(broker, store);
         replica.replicateWith(positions);
-    }
-
-    @AfterEach
-    void stop() {
-        UnstartedBroker.stop(broker);
     }
 
     @Test
@@ -83,15 +79,114 @@ class ServicePositionsTest extends StoreScenario {
         assertTrue(remembered.getLong(revival) < 2);
     }
 
+    @ParameterizedTest(name = "restarted: {0}")
+    @ValueSource(booleans = {false, true})
+    void theFilesNoLongerCoverADeliveryWhenItIsTruncated(boolean restarted) throws IOException {
+        addTimer();
+        writeToEachQueue(5);
+        deliverUntil(2);
+        startRewind();
+        long end = store.getMaxPhyOffset();
+        deliverUntil(5);
+        if (restarted) {
+            startRewind();
+        }
+
+        positions.truncate(end, () -> assertFilesHaveRead(2));
+    }
+
+    @Test
+    void positionsThatHaveMovedBackOnlyInMemoryAreSavedToo() throws IOException {
+        addTimer();
+        writeToEachQueue(5);
+        deliverUntil(2);
+        ProgressRewind rewind = startRewind();
+        long end = store.getMaxPhyOffset();
+        deliverUntil(5);
+        rewind.update();
+        haveRead(2);
+
+        positions.truncate(end, () -> assertFilesHaveRead(2));
+    }
+
+    @Test
+    void aTruncationThatNoPositionCoversSavesNothing() throws IOException {
+        ProgressRewind rewind = startRewind();
+        writeToEachQueue(5);
+        haveRead(2);
+        rewind.update();
+        long end = store.getMaxPhyOffset();
+        writeToEachQueue(1);
+        Files.delete(folder.resolve("checkpoint-progress"));
+
+        StoreTruncation.cut(store, end);
+
+        assertHaveRead(2);
+        assertFalse(Files.exists(Path.of(offsets.configFilePath())));
+        assertFalse(Files.exists(folder.resolve("checkpoint-progress")));
+    }
+
+    @Test
+    void theTruncationOfHalfAMessageRepeatsNothing() {
+        startRewind();
+        writeToEachQueue(5);
+        haveRead(5);
+        long end = store.getMaxPhyOffset();
+        assertTrue(store.appendToCommitLog(end, replica.ranges().read(0, 50), 0, 50));
+
+        StoreTruncation.cut(store, end);
+
+        assertHaveRead(5);
+    }
+
+    private ProgressRewind startRewind() {
+        return positions.startRewind(
+                new SyncedCopies(StoreFiles.of(MixAll.object2Properties(store.getMessageStoreConfig()))));
+    }
+
+    private void addTimer() throws IOException {
+        TimerMessageStore timer = new TimerMessageStore(
+                store,
+                store.getMessageStoreConfig(),
+                new TimerCheckpoint(folder.resolve("timercheck").toString()),
+                null,
+                null);
+        SyncedCheckpoint.addTo(timer, new ProgressSync(store));
+        broker.setTimerMessageStore(timer);
+    }
+
+    /** A timer that was never loaded cannot be stopped. */
+    @AfterEach
+    void removeTimer() {
+        broker.setTimerMessageStore(null);
+    }
+
+    private void deliverUntil(long count) {
+        append("t", Map.of());
+        haveRead(count);
+        offsets.persist();
+        TimerCheckpoint timer = broker.getTimerMessageStore().getTimerCheckpoint();
+        timer.setLastReadTimeMs(count * 1_000);
+        timer.setMasterTimerQueueOffset(count);
+        timer.flush();
+    }
+
+    private void assertFilesHaveRead(long count) {
+        assertTrue(offsets.load());
+        assertHaveRead(count);
+        TimerCheckpoint stored = assertDoesNotThrow(
+                () -> new TimerCheckpoint(folder.resolve("timercheck").toString()));
+        assertEquals(count * 1_000, stored.getLastReadTimeMs());
+        assertEquals(count, stored.getMasterTimerQueueOffset());
+    }
+
     private void writeToEachQueue(int count) {
         for (String topic : List.of(HALF, OUTCOMES, REVIVAL, TopicValidator.RMQ_SYS_SCHEDULE_TOPIC)) {
             for (int i = 0; i < count; i++) {
-                MessageExtBrokerInner message = StoreReplica.message("m", Map.of());
-                message.setTopic(topic);
-                assertTrue(store.putMessage(message).isOk());
+                append(topic, Map.of());
             }
         }
-        StoreReplica.within("the log is dispatched").until(() -> store.getReputFromOffset() == store.getMaxPhyOffset());
+        awaitDispatch();
     }
 
     private void haveRead(long count) {

@@ -1,0 +1,66 @@
+package io.mqcontroller.agent.rocketmq.positions;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Holds the positions of the broker's services at one moment. A lower position repeats messages, and a higher one skips them. */
+@NullMarked
+record Progress(Map<Key, Long> positions) {
+    /** The ordinals are stored. */
+    enum Kind {
+        TIMER_READ_TIME(Long.MAX_VALUE),
+        TIMER_QUEUE(Long.MAX_VALUE),
+        DELAY_LEVEL(0),
+        HALF_MESSAGES(0),
+        TRANSACTION_OUTCOMES(0),
+        /** The last offset that was read, not the next. */
+        POP_REVIVAL(-1);
+
+        /** What a missing position stands for. The timer lacks its positions only while it is off, which limits nothing. */
+        private final long initial;
+
+        Kind(long initial) {
+            this.initial = initial;
+        }
+    }
+
+    /** @param number the delay level or the queue */
+    record Key(Kind kind, int number) {}
+
+    Progress {
+        positions = Map.copyOf(positions);
+    }
+
+    /** Returns the limit's value of each position that exceeds it. */
+    Map<Key, Long> rewindsTo(Progress limit) {
+        Map<Key, Long> rewinds = new HashMap<>();
+        positions.forEach((key, position) -> {
+            long highest = limit.positions.getOrDefault(key, key.kind().initial);
+            if (position > highest) {
+                rewinds.put(key, highest);
+            }
+        });
+        return rewinds;
+    }
+
+    static Progress read(DataInput in) throws IOException {
+        Map<Key, Long> positions = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            positions.put(new Key(Kind.values()[in.readUnsignedByte()], in.readInt()), in.readLong());
+        }
+        return new Progress(positions);
+    }
+
+    void write(DataOutput out) throws IOException {
+        out.writeInt(positions.size());
+        for (Map.Entry<Key, Long> position : positions.entrySet()) {
+            out.writeByte(position.getKey().kind().ordinal());
+            out.writeInt(position.getKey().number());
+            out.writeLong(position.getValue());
+        }
+    }
+}

@@ -104,6 +104,7 @@ final class AgentAssembly {
     private final ServicePositions positions;
     private final MasterServices services;
     private final VirtualIp virtualIp;
+    private final SyncedCopies files;
     private final SmallFileSync smallFiles;
     private final GroupMembers members;
     private final ReplicaLogs replicaLogs = new ReplicaLogs();
@@ -160,7 +161,7 @@ final class AgentAssembly {
         positions = new ServicePositions(broker, store);
         services = new MasterServices(broker, toggleServices, writes, positions);
         virtualIp = new VirtualIp(broker, ownAddress, config, permit);
-        SyncedCopies files = new SyncedCopies(StoreFiles.of(settings.properties()));
+        files = new SyncedCopies(StoreFiles.of(settings.properties()));
         smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
         routes = new RouteHandover(members::listThisBrokerAsMaster, RouteHandover.DEFAULT_TIMEOUT_MS);
@@ -445,6 +446,7 @@ final class AgentAssembly {
         virtualIp.start();
         extent.start();
         losses.start();
+        positions.start(files, housekeeping);
         agent.start();
         BrokerAgent.daemons("mqagent-warm-up")
                 .newThread(new PromotionWarmUp(
@@ -467,10 +469,10 @@ final class AgentAssembly {
     }
 
     private void startDatingFiles() {
-        CopiedFiles files = new CopiedFiles(StoreInternals.innermost(broker.getMessageStore()));
+        CopiedFiles copied = new CopiedFiles(StoreInternals.innermost(broker.getMessageStore()));
         fileTimes.start(
                 () -> {
-                    files.update(Optional.ofNullable(roles.followingWithCommonHistory())
+                    copied.update(Optional.ofNullable(roles.followingWithCommonHistory())
                             .map(role -> logOf(role.masterAddress())::fileAgesMs));
                     return CopiedFiles.PERIOD_MS;
                 },

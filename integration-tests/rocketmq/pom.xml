@@ -72,6 +72,10 @@
       <id>nightly</id>
       <modules><module>4.3.2</module></modules>
     </profile>
+    <profile>
+      <id>examples</id>
+      <modules><module>../../examples/java</module><module>../../examples/spring-boot</module></modules>
+    </profile>
   </profiles>
 
   <build>

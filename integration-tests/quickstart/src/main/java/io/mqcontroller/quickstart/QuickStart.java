@@ -24,6 +24,7 @@ import java.util.List;
  */
 public final class QuickStart {
     private static final String TOPIC = "quickstart";
+    private static final String EXAMPLES_TOPIC = "orders";
     private static final int QUEUES = 4;
     private static final int RATE_PER_S = 100;
     /** RocketMQ's default for {@code pollNameServerInterval}. */
@@ -54,7 +55,9 @@ public final class QuickStart {
             showGroup(cluster, cluster.awaitAllInSync());
             boolean allWell = failOverUnderLoad(cluster);
             if (keep) {
+                createTopic(cluster, EXAMPLES_TOPIC);
                 showWhereToLook(cluster);
+                showExamples(cluster);
                 // Ended by Ctrl-C: then processes and files go too.
                 Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
                 Thread.currentThread().join();
@@ -71,10 +74,14 @@ public final class QuickStart {
                 : builder.brokerKey("allAckInSyncStateSet", "true").brokerKey("haMaxTimeSlaveNotCatchup", "4000");
     }
 
+    private static void createTopic(TestCluster cluster, String topic) {
+        List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
+        ClientProcess.createTopic(cluster.folder(), cluster.nameServer().address(), topic, QUEUES, brokers);
+    }
+
     private boolean failOverUnderLoad(TestCluster cluster) {
         String nameServer = cluster.nameServer().address();
-        List<String> brokers = cluster.brokers().stream().map(Broker::address).toList();
-        ClientProcess.createTopic(cluster.folder(), nameServer, TOPIC, QUEUES, brokers);
+        createTopic(cluster, TOPIC);
         try (ClientProcess producer = ClientProcess.ordinaryProducer(
                         cluster.folder(), nameServer, TOPIC, "m", RATE_PER_S, ROUTE_REFRESH_MS);
                 ClientProcess consumer =
@@ -202,6 +209,14 @@ public final class QuickStart {
         timeline.line(
                 "  %s getSyncStateSet -n %s -a %s -b %s",
                 admin, cluster.nameServer().address(), node.address(), TestCluster.GROUP);
+    }
+
+    private void showExamples(TestCluster cluster) {
+        timeline.line("Run an application (docs/applications.md):");
+        for (String example : List.of("java", "spring-boot")) {
+            timeline.line(
+                    "  NAMESRV_ADDR=%s %s/examples/run %s", cluster.nameServer().address(), Checkout.root(), example);
+        }
     }
 
     private static List<Send> sends(ClientProcess producer) {

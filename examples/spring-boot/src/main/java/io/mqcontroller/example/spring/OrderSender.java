@@ -1,0 +1,61 @@
+package io.mqcontroller.example.spring;
+
+import jakarta.annotation.PreDestroy;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.spring.core.RocketMQTemplate;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.stereotype.Component;
+
+/** Sends orders at a fixed rate, and checks each result. */
+@NullMarked
+@Component
+class OrderSender implements CommandLineRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(OrderSender.class);
+
+    private final RocketMQTemplate template;
+    private final int perSecond;
+    private final ScheduledExecutorService senders;
+
+    OrderSender(RocketMQTemplate template, @Value("${orders.per-second:1}") int perSecond) throws MQClientException {
+        this.template = template;
+        this.perSecond = perSecond;
+        senders = Executors.newScheduledThreadPool(perSecond);
+        // Fails the startup if the topic, the name servers' addresses or the CA are wrong.
+        template.getProducer().fetchPublishMessageQueues("orders");
+    }
+
+    @Override
+    public void run(String... arguments) {
+        for (int i = 0; i < perSecond; i++) {
+            senders.scheduleAtFixedRate(this::sendOrder, i * 1000L / perSecond, 1000, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void sendOrder() {
+        String order = "order-" + UUID.randomUUID();
+        try {
+            SendStatus status = template.syncSend("orders", order).getSendStatus();
+            if (status != SendStatus.SEND_OK) {
+                throw new IllegalStateException("not acknowledged: " + status);
+            }
+            LOG.info("sent {}", order);
+        } catch (RuntimeException e) {
+            // The order may have been stored. A real application sends it again, or fails its own caller.
+            LOG.warn("failed {}: {}", order, e.toString());
+        }
+    }
+
+    @PreDestroy
+    void stop() {
+        senders.shutdownNow();
+    }
+}

@@ -1,0 +1,11 @@
+rocketmq:
+  name-server: ${NAMESRV_ADDR}
+  producer:
+    group: orders-spring
+    access-key: ${ROCKETMQ_USER:}
+    secret-key: ${ROCKETMQ_SECRET:}
+    send-message-timeout: 15000
+    retry-times-when-send-failed: 20
+  consumer:
+    access-key: ${ROCKETMQ_USER:}
+    secret-key: ${ROCKETMQ_SECRET:}

@@ -56,8 +56,7 @@ public final class Orders {
 
     private void start() throws MQClientException {
         producer.start();
-        // Fails the startup if the topic, the name servers' addresses or the CA are wrong.
-        producer.fetchPublishMessageQueues(TOPIC);
+        fetchRoute();
 
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         consumer.subscribe(TOPIC, "*");
@@ -70,6 +69,21 @@ public final class Orders {
 
         for (int i = 0; i < perSecond; i++) {
             senders.scheduleAtFixedRate(this::sendOrder, i * 1000L / perSecond, 1000, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Makes the JVM's slow first TLS handshake, for which a starting consumer's timeout may be too short. */
+    private void fetchRoute() throws MQClientException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                producer.fetchPublishMessageQueues(TOPIC);
+                return;
+            } catch (MQClientException e) {
+                // After a failed connection, the client tries the next name server.
+                if (attempt == 3) {
+                    throw e;
+                }
+            }
         }
     }
 

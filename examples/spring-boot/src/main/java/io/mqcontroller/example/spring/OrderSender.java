@@ -29,14 +29,28 @@ class OrderSender implements CommandLineRunner {
         this.template = template;
         this.perSecond = perSecond;
         senders = Executors.newScheduledThreadPool(perSecond);
-        // Fails the startup if the topic, the name servers' addresses or the CA are wrong.
-        template.getProducer().fetchPublishMessageQueues("orders");
+        fetchRoute();
     }
 
     @Override
     public void run(String... arguments) {
         for (int i = 0; i < perSecond; i++) {
             senders.scheduleAtFixedRate(this::sendOrder, i * 1000L / perSecond, 1000, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Makes the JVM's slow first TLS handshake, for which a starting consumer's timeout may be too short. */
+    private void fetchRoute() throws MQClientException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                template.getProducer().fetchPublishMessageQueues("orders");
+                return;
+            } catch (MQClientException e) {
+                // After a failed connection, the client tries the next name server.
+                if (attempt == 3) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -26,7 +26,14 @@ class TranslatedPagesTest {
 
     /** The pages that must have a translation, beside all runbooks. */
     private static final Set<String> OTHERS = Set.of(
-            "brokers.md", "concepts.md", "guarantees.md", "install.md", "maintenance.md", "security.md", "upgrade.md");
+            "applications.md",
+            "brokers.md",
+            "concepts.md",
+            "guarantees.md",
+            "install.md",
+            "maintenance.md",
+            "security.md",
+            "upgrade.md");
 
     @Test
     void eachOfThesePagesExistsInBothLanguages() throws IOException {

@@ -4,6 +4,7 @@ import { svg } from './lags.js';
 import { causeOf, text } from './language.js';
 
 const SAMPLE_MS = 2_000;
+const AVERAGED_MS = 10_000;
 const SHORTEST_MS = 120_000;
 const WIDTH = 600;
 const HEIGHT = 64;
@@ -12,8 +13,10 @@ const HEIGHT = 64;
 const LOWEST_BAR = 2;
 
 /** A group's sends, with a mark at each change of its master. A point has the time, and acknowledged and failed sends per second. */
-export function sendChart(points, events, now = Date.now()) {
-  const end = Math.max(now, points.at(-1)[0]);
+export function sendChart(averages, events, now = Date.now()) {
+  // At the end of their period, the failures that led to a failover would appear after it.
+  const points = averages.map(([at, ...rates]) => [at - AVERAGED_MS / 2, ...rates]);
+  const end = Math.max(now, averages.at(-1)[0]);
   const start = Math.min(points[0][0] - SAMPLE_MS, end - SHORTEST_MS);
   const highest = Math.max(1, ...points.map(([, acknowledged, failed]) => acknowledged + failed));
   const x = (at) => (WIDTH * (at - start) / (end - start)).toFixed(1);

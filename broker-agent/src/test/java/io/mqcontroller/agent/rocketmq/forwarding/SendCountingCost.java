@@ -1,0 +1,40 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import io.mqcontroller.agent.core.admission.ClientRequest.Type;
+import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
+import io.mqcontroller.agent.rocketmq.health.SendCounter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** Prints the CPU time that it takes to count an acknowledged send. It runs only if it is named. */
+@NullMarked
+class SendCountingCost {
+    private static final int SENDS = 200_000;
+
+    @Test
+    void measure() {
+        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null);
+        request.addExtField("b", "topic");
+        RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        Call.Arrival arrival =
+                new Call.Arrival(RequestKind.SEND, new EmbeddedChannel(), request, () -> {}, ForkJoinPool.commonPool());
+        for (int round = 0; round < 10; round++) {
+            SendCounter sends = new SendCounter();
+            List<Call> calls = Stream.generate(() -> new Call(arrival, Type.SEND, Deadline.ofFirstAttempt(0, 0)))
+                    .limit(SENDS)
+                    .toList();
+            long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            calls.forEach(call -> call.countIn(sends, SendCounter.outcomeOf(response), response.getRemark()));
+            long tookNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNanos;
+            System.out.println(tookNanos / sends.total().acknowledged() + " ns for each send");
+        }
+    }
+}

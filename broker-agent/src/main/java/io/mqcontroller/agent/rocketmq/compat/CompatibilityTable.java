@@ -279,7 +279,7 @@ public final class CompatibilityTable {
                             "init start shutdown changeToMaster changeToMasterWhenLastRoleIsMaster changeToSlave truncateInvalidMsg",
                             "setSyncStateSet getSyncStateSet getLocalSyncStateSet notifySyncStateSetChanged inSyncReplicasNums",
                             "maybeExpandInSyncStateSet setLocalBrokerId truncateEpochFilePrefix",
-                            "removeConnection getConnectionList notifyTransferSome"),
+                            "removeConnection getConnectionList notifyTransferSome computeConfirmOffset"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
                     overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "allWaitForRunning"),
                     overrides(
@@ -370,6 +370,8 @@ public final class CompatibilityTable {
             constant(REQUESTS, "NOTIFICATION", RequestCode.NOTIFICATION),
             constant(REQUESTS, "QUERY_CONSUMER_OFFSET", RequestCode.QUERY_CONSUMER_OFFSET),
             constant(REQUESTS, "UPDATE_CONSUMER_OFFSET", RequestCode.UPDATE_CONSUMER_OFFSET),
+            constant(REQUESTS, "INVOKE_BROKER_TO_RESET_OFFSET", RequestCode.INVOKE_BROKER_TO_RESET_OFFSET),
+            constant(REQUESTS, "CLONE_GROUP_OFFSET", RequestCode.CLONE_GROUP_OFFSET),
             constant(REQUESTS, "SEARCH_OFFSET_BY_TIMESTAMP", RequestCode.SEARCH_OFFSET_BY_TIMESTAMP),
             constant(REQUESTS, "GET_MAX_OFFSET", RequestCode.GET_MAX_OFFSET),
             constant(REQUESTS, "GET_MIN_OFFSET", RequestCode.GET_MIN_OFFSET),

@@ -28,6 +28,8 @@ class SpecificationTest {
         "Raft,           raft-membership,           45000",
         "MasterElection, master-election,           37000",
         "MasterElection, master-election-all-acks,  26000",
+        "WayBack,        way-back,                  471000",
+        "WayBack,        way-back-lost-store,       210000",
     })
     void holds(String module, String model, long leastStates) throws IOException, InterruptedException {
         holds(Tlc.check(Path.of(""), module, configuration(model), ONE_CORE, MINUTES), leastStates);
@@ -72,6 +74,12 @@ class SpecificationTest {
         "MasterElection, master-election-small-recommended, MinimumOnlyAtAppend, AcknowledgedHasMinimumCopies",
         "MasterElection, master-election-small-recommended, KeepsOutsiders,      NothingAcknowledgedIsLost",
         "MasterElection, master-election-small-recommended, ServesAtOnce,        MembersHaveWhatIsServed",
+        "WayBack, way-back, OnlyTheMinimumProtects, NothingVisibleIsUndone",
+        "WayBack, way-back, PreviousMasterNotAwaited, NothingVisibleIsUndone",
+        "WayBack, way-back, LogsNotCompared, NothingVisibleIsUndone",
+        "WayBack, way-back, ChangeInDoubtIgnored, NothingVisibleIsUndone",
+        "WayBack, way-back, StaleLeaseCounts, NothingVisibleIsUndone",
+        "WayBack, way-back-lost-store, MarkIgnored, NothingVisibleIsUndone",
     })
     void brokenRuleIsFound(String module, String model, String mutant, String violated)
             throws IOException, InterruptedException {

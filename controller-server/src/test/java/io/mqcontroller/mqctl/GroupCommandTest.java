@@ -270,6 +270,7 @@ class GroupCommandTest {
         assertEquals(0, previewElection("--may-lose"));
         assertEquals(
                 "possible: replica 2 would become master\nthe messages that replica 2 lacks would be lost\n"
+                        + "the changes of topics, groups, users, ACLs and consumer offsets that it has missed would be undone\n"
                         + "the size of the loss is unknown: the leader lacks the offsets to compare\n",
                 ctl.output());
         assertEquals(List.of(), elections);

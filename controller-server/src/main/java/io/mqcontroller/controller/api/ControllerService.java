@@ -4,6 +4,7 @@ import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.ElectableOffer;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Lifecycle;
@@ -284,7 +285,17 @@ public interface ControllerService {
 
     /** @param knownEpoch {@code syncStateSetEpoch} that the master computed the new set from */
     record AlterSyncStateSet(
-            GroupRef group, BrokerId master, int masterEpoch, SortedSet<BrokerId> newSet, int knownEpoch) {}
+            GroupRef group,
+            BrokerId master,
+            int masterEpoch,
+            SortedSet<BrokerId> newSet,
+            int knownEpoch,
+            ElectableOffer electable) {
+        public AlterSyncStateSet(
+                GroupRef group, BrokerId master, int masterEpoch, SortedSet<BrokerId> newSet, int knownEpoch) {
+            this(group, master, masterEpoch, newSet, knownEpoch, ElectableOffer.NONE);
+        }
+    }
 
     /**
      * @param ids empty: the whole group

@@ -61,7 +61,26 @@ public final class ElectMaster {
         return group.master().isEmpty() ? nobody(group, live) : vacated(group, live, reasonNow(group, live));
     }
 
-    /** Records "no master". If the master never began, the former members return to the SyncStateSet. */
+    /**
+     * Replaces a live master by one of the former members that cannot reach it, or else elects {@link #byNeed}. They report themselves
+     * unfit, because they have not compared their state with that master's.
+     */
+    public static Decision<Election> givingWay(
+            BrokerGroup group, LivenessView live, ElectionPolicy policy, List<BrokerId> stranded) {
+        for (BrokerId id : stranded) {
+            Candidates candidates = new Candidates(group, live);
+            if (live.isMasterAlive(group)
+                    && live.of(id).mayBeMaster()
+                    && live.of(id).candidacy().staysElectable()
+                    && candidates.mayWin(id)
+                    && !candidates.lacksBacklog(id)) {
+                return elected(group, live, new ElectionPolicy.Choice(id, false), ElectionReason.MASTER_UNFIT);
+            }
+        }
+        return byNeed(group, live, policy);
+    }
+
+    /** Records "no master". The former members return to the SyncStateSet. */
     private static Decision<Election> vacated(BrokerGroup group, LivenessView live, ElectionReason reason) {
         SyncStateSet set = group.syncStateSet();
         SortedSet<BrokerId> members = new Candidates(group, live).members();

@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
 
 /** Explains to operators why a replica, or all of a group, can't become master. */
 public final class EligibilityReport {
+    /** What an unclean election puts at stake besides messages. */
+    private static final String BESIDES_MESSAGES =
+            "its election would also undo the changes of topics, groups, users, ACLs and consumer offsets that it has missed";
+
     private EligibilityReport() {}
 
     /** For instance {@code no eligible replica in C/g: SyncStateSet {1} is dead (1: no heartbeat for 34 s)}. */
@@ -48,9 +52,28 @@ public final class EligibilityReport {
         String set = SyncStateSet.describe(members);
         return Explanation.of(
                 alive ? Why.SET_UNFIT : Why.SET_DEAD,
-                start + "SyncStateSet " + set + state + lives(members, live) + ")",
+                start + "SyncStateSet " + set + state + lives(members, live) + ")" + atStake(group, live),
                 "set",
                 set);
+    }
+
+    /** What the least harmful unclean election would cost, as a further clause; empty if none is possible or needed. */
+    public static String atStake(BrokerGroup group, LivenessView live) {
+        Candidates candidates = new Candidates(group, live);
+        return UncleanPolicy.leastLoss(group, live)
+                .filter(id -> !candidates.members().contains(id))
+                .map(id ->
+                        "; replica " + id + " is running, but " + shortfall(group, live, id) + "; " + BESIDES_MESSAGES)
+                .orElse("");
+    }
+
+    private static String shortfall(BrokerGroup group, LivenessView live, BrokerId id) {
+        long end = live.of(id).maxOffset();
+        return LossAccounting.requiredEnd(group, live, id, true)
+                .filter(required -> required.offset() > end)
+                .map(required -> "lacks at least " + (required.offset() - end) + " bytes of the commit log of replica "
+                        + required.replica())
+                .orElse("may lack messages that no heartbeat has reported");
     }
 
     private static Explanation explainWait(BrokerGroup group, LivenessView live, Candidates candidates) {
@@ -141,7 +164,8 @@ public final class EligibilityReport {
         String set = group.syncStateSet().describeMembers();
         return Explanation.of(
                 Why.NOT_IN_SET,
-                "it is not in the SyncStateSet " + set + ", so it may lack acknowledged messages",
+                "it is not in the SyncStateSet " + set
+                        + ", so it may lack acknowledged messages and confirmed changes of metadata",
                 "set",
                 set);
     }

@@ -115,6 +115,9 @@ final class AgentHeartbeats {
         if (!elections.isPaused(group)) {
             damagedMasters.look(heartbeat, group);
         }
+        if (group.formerMembers().contains(heartbeat.id())) {
+            elections.onFormerMemberHeard(assessor.assess(group), heartbeat.id());
+        }
         Optional<LeaseSettings> granted =
                 heartbeat.role() == AgentRole.MASTER ? grants.grant(heartbeat, group) : Optional.empty();
         if (granted.isPresent() && !heartbeat.known().writesBlocked()) {
@@ -127,7 +130,8 @@ final class AgentHeartbeats {
         log.confirm(
                 answer,
                 new Reply.Done<>(new LeaseAnswer(
-                        RoleViews.of(group, liveness),
+                        // The lease may have dropped former members.
+                        RoleViews.of(log.group(group.key()).orElseThrow(), liveness),
                         granted.map(LeaseSettings::leaseMs).orElse(0L),
                         granted.isPresent() ? heartbeat.ackRule() : grants.ruleCountedOn(group, heartbeat.id()),
                         switchOvers.orderFor(heartbeat).or(() -> successorFor(heartbeat, group)),

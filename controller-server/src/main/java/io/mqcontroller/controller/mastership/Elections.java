@@ -8,6 +8,7 @@ import io.mqcontroller.controller.decide.Decision;
 import io.mqcontroller.controller.decide.ElectMaster;
 import io.mqcontroller.controller.decide.ElectMaster.Election;
 import io.mqcontroller.controller.decide.ElectionPolicy;
+import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.OpenPromotion;
 import io.mqcontroller.controller.decide.SameMasterPolicy;
 import io.mqcontroller.controller.history.ElectionCauses;
@@ -251,7 +252,8 @@ public final class Elections implements LeaderTask {
         return Optional.of(state.heirOf(group)
                 .map(heir -> ElectMaster.handedOver(group, live, policy, heir))
                 .or(() -> state.successorOf(group).map(id -> ElectMaster.afterStop(group, live, policy, id)))
-                .orElseGet(() -> ElectMaster.byNeed(group, live, policy)));
+                .orElseGet(() ->
+                        ElectMaster.givingWay(group, live, policy, state.stranded.overdue(group, clock.nowMs()))));
     }
 
     private static Optional<Decision<Election>> whilePaused(BrokerGroup group, LivenessView live) {
@@ -287,6 +289,16 @@ public final class Elections implements LeaderTask {
                             : why);
         }
         return decision.orElseGet(() -> Decision.refused(Refusal.NO_ELIGIBLE_REPLICA, whyUndecided(group)));
+    }
+
+    /** Notes with the heartbeat of a former member whether only its election can end the outage. */
+    public void onFormerMemberHeard(GroupAssessment assessment, BrokerId id) {
+        BrokerGroup group = assessment.group();
+        StrandedMembers stranded = softState(group.key()).stranded;
+        stranded.observe(assessment, id, clock.nowMs());
+        if (!stranded.overdue(group, clock.nowMs()).isEmpty()) {
+            mayBeNeeded(group.key());
+        }
     }
 
     public boolean isPaused(BrokerGroup group) {
@@ -471,7 +483,7 @@ public final class Elections implements LeaderTask {
         return firstElections;
     }
 
-    private LivenessView viewOf(BrokerGroup group) {
+    LivenessView viewOf(BrokerGroup group) {
         return liveness.view(group.key(), clock.nowMs());
     }
 }

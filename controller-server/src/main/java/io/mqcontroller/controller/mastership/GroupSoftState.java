@@ -35,6 +35,8 @@ public final class GroupSoftState {
     /** Requests for an election that can't be answered yet. */
     final List<WaitingRequest> waiting = new ArrayList<>(0);
 
+    final StrandedMembers stranded = new StrandedMembers();
+
     /** The masterEpoch of a master that is to be replaced as soon as its lease has run out; -1: none. */
     private int replacedEpoch = -1;
 

@@ -3,12 +3,14 @@ package io.mqcontroller.controller.mastership;
 import io.mqcontroller.controller.api.ControllerObserver;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.LeaseRefusal;
+import io.mqcontroller.controller.decide.OpenPromotion;
 import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.MetadataRecord;
+import io.mqcontroller.controller.state.Promotion;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -76,8 +78,12 @@ public final class LeaseGrants {
             log.append(records);
         }
         if (group.promotion().isPresent()) {
-            // With this lease the master accepts writes that the former members lack.
-            log.append(List.of(new MetadataRecord.PromotionChanged(group.key(), Optional.empty())));
+            // With this lease the master may accept writes that the dropped members lack.
+            Optional<Promotion> left = OpenPromotion.withLease(
+                    group, elections.viewOf(group), heartbeat.known().electable());
+            if (!left.equals(group.promotion())) {
+                log.append(List.of(new MetadataRecord.PromotionChanged(group.key(), left)));
+            }
         }
         LeaseSettings length = leases.grantable(log.committed().metadata());
         leases.table().grant(group, heartbeat.ackRule(), length, clock.nowMs());

@@ -79,8 +79,7 @@ public final class LeaseTable {
     public void giveBack(BrokerGroup group) {
         stoppedEpochs.put(group.key(), group.masterEpoch());
         if (group.promotion().isPresent()) {
-            // It never had a lease. The one in this table is its predecessor's, which the next election must still
-            // honour.
+            // The lease in this table may be its predecessor's, which the next election must still honour.
             return;
         }
         Lease lease = underEpochOf(group);

@@ -6,6 +6,7 @@ import io.mqcontroller.controller.api.Reply;
 import io.mqcontroller.controller.api.RoleView;
 import io.mqcontroller.controller.decide.AlterSyncStateSet;
 import io.mqcontroller.controller.decide.Decision;
+import io.mqcontroller.controller.decide.OpenPromotion;
 import io.mqcontroller.controller.liveness.HeartbeatReport;
 import io.mqcontroller.controller.liveness.HeartbeatResult;
 import io.mqcontroller.controller.liveness.LoopClock;
@@ -13,6 +14,7 @@ import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.replication.DecisionLog;
 import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.ElectableOffer;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
@@ -136,13 +138,14 @@ public final class SyncStateSets implements LeaderTask {
             }
             refuse(asked.answer, refused.refusal(), refused.message());
         } else {
-            accept(group, (Decision.Accepted<AlterSyncStateSet.Altered>) decision, asked.answer);
+            accept(group, (Decision.Accepted<AlterSyncStateSet.Altered>) decision, request.electable(), asked.answer);
         }
     }
 
     private void accept(
             BrokerGroup before,
             Decision.Accepted<AlterSyncStateSet.Altered> accepted,
+            ElectableOffer offer,
             Consumer<Reply<RoleView>> answer) {
         GroupKey key = before.key();
         Reply<RoleView> reply = new Reply.Done<>(RoleViews.of(accepted.result().group(), liveness));
@@ -155,10 +158,17 @@ public final class SyncStateSets implements LeaderTask {
         }
         settlements.remove(key);
         marks.onJoining(before, accepted.result().group().syncStateSet());
-        List<MetadataRecord> records = accepted.records();
+        List<MetadataRecord> records = new ArrayList<>(accepted.records());
         if (dropsDeadSlave(before, accepted.result().group().syncStateSet()) && marks.mayRecord()) {
-            records = new ArrayList<>(records);
             records.add(new MetadataRecord.CauseNoted(key, MetadataRecord.CauseNoted.Cause.SLAVE_DOWN));
+        }
+        if (!offer.isEmpty() && hasAgent(before) && marks.mayRecord()) {
+            OpenPromotion.withSet(
+                            before,
+                            elections.viewOf(before),
+                            accepted.result().group().syncStateSet(),
+                            offer)
+                    .ifPresent(open -> records.add(new MetadataRecord.PromotionChanged(key, Optional.of(open))));
         }
         log.append(records, answer, reply);
     }

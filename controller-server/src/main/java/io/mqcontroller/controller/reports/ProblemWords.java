@@ -1,6 +1,7 @@
 package io.mqcontroller.controller.reports;
 
 import io.mqcontroller.controller.decide.Candidates;
+import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.decide.UncleanPolicy;
 import io.mqcontroller.controller.state.BrokerGroup;
@@ -95,7 +96,7 @@ final class ProblemWords {
         return switch (problem.reason()) {
             case NO_MASTER ->
                 "has no master, so it accepts no writes: no replica that has all acknowledged messages can be elected"
-                        + states(mentioned);
+                        + states(mentioned) + EligibilityReport.atStake(group, problem.live());
             case ELECTION_WAITS ->
                 "has lost its master; another replica will be elected once the old master can no longer accept writes";
             case FAILOVER_PAUSED -> "has no live master, so it accepts no writes: " + paused();
@@ -112,7 +113,8 @@ final class ProblemWords {
             case NO_ROUTE -> "has no usable route, so producers cannot reach its master";
             case CHECK_FAILED -> "accepts writes, but a background check fails";
             case DISK_NEARLY_FULL -> "accepts writes, but is running out of disk space on " + ids(mentioned);
-            case TOO_FEW_IN_SYNC -> "accepts no writes: " + problem.copies().text() + states(mentioned);
+            case TOO_FEW_IN_SYNC ->
+                "accepts no writes: " + problem.copies().text() + states(mentioned) + formerMembers();
             case TOO_FEW_AFTER_FAILOVER ->
                 "accepts writes, but would reject them after a failover: fewer replicas than minInSyncReplicas would remain"
                         + states(mentioned);
@@ -127,6 +129,13 @@ final class ProblemWords {
             case REPLICA_DEAD -> worksBut() + idsAre(mentioned) + " down";
             case REPLICA_NOT_IN_SYNC -> worksBut() + idsAre(mentioned) + " out of sync";
         };
+    }
+
+    private String formerMembers() {
+        return group.formerMembers().isEmpty()
+                ? ""
+                : "; " + idsAre(group.formerMembers())
+                        + " still electable, so due messages and committed transactions wait too";
     }
 
     private String worksBut() {

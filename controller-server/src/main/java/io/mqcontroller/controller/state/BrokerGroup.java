@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  * @param masterEpoch grows with each new master, each restart of a master, and when "no master" is recorded; never goes
  *     back
  * @param weakestAckRule weakest rule under which a master may still be acknowledging writes
- * @param promotion present from an election until its winner is granted a lease, or master or SyncStateSet change again
+ * @param promotion ends when master or SyncStateSet change, and with a lease that keeps no former member
  * @param losses open ones, and resolved ones whose files still exist; the oldest first
  * @param pause of this group alone; see {@link ClusterMetadata#pauseOf}
  */
@@ -87,6 +88,11 @@ public record BrokerGroup(
 
     public Optional<Replica> masterReplica() {
         return master.map(replicas::get);
+    }
+
+    /** The replicas outside the SyncStateSet that are recorded as electable. */
+    public SortedSet<BrokerId> formerMembers() {
+        return promotion.isPresent() ? promotion.get().formerMembers() : Collections.emptySortedSet();
     }
 
     public boolean has(BrokerId id) {

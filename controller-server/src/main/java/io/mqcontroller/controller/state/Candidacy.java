@@ -9,6 +9,7 @@ package io.mqcontroller.controller.state;
  * @param tailKept the last start lost no unflushed message that the broker had confirmed
  * @param awaitsLease as master it accepts no write under a masterEpoch before it was granted a lease under that epoch
  * @param keepsMembers an election may keep it in the SyncStateSet, or keep other members with it as master
+ * @param staysElectable it may stay electable outside the SyncStateSet: it syncs what it confirms, and its store is consistent
  */
 public record Candidacy(
         long minOffset,
@@ -16,13 +17,14 @@ public record Candidacy(
         long backlogOffset,
         boolean tailKept,
         boolean awaitsLease,
-        boolean keepsMembers) {
+        boolean keepsMembers,
+        boolean staysElectable) {
     /** Of an unmodified broker, or of an agent that does not report this. */
     public static final Candidacy UNKNOWN = new Candidacy(-1, -1, -1, false, false);
 
     /** Of a replica that begins alone as master. */
     public Candidacy(long minOffset, long durableOffset, long backlogOffset, boolean tailKept, boolean awaitsLease) {
-        this(minOffset, durableOffset, backlogOffset, tailKept, awaitsLease, false);
+        this(minOffset, durableOffset, backlogOffset, tailKept, awaitsLease, false, false);
     }
 
     /** Whether this log begins after a message of the other that is neither consumed nor expired. */

@@ -8,10 +8,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Describes an election whose winner has not been granted a lease yet, and has therefore accepted no write. The members of the
- * SyncStateSet from before that election still hold all that they held then.
+ * Names the replicas outside the SyncStateSet that have missed nothing: the master has not been granted a lease since its election, or
+ * is bound by an {@link ElectableOffer}.
  *
- * @param formerMembers of that set, without the members of the new one
+ * @param formerMembers of earlier sets, without the members of the current one
  * @param switchedFrom the previous master, if the winner was chosen by an operator or a switchover. In a group without a
  *     master: the master that restarted during a pause of elections, and may return
  * @param groupIsEmpty the group's first master had an empty log, so every empty log is as good

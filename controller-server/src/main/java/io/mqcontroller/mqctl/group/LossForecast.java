@@ -13,6 +13,9 @@ final class LossForecast {
     private LossForecast() {}
 
     static void addTo(Report report, GroupDetails group, long target) {
+        report.line(
+                "the changes of topics, groups, users, ACLs and consumer offsets that it has missed would be undone",
+                Tone.WARNING);
         long end = Groups.findReplica(group, target)
                 .map(ReplicaDetails::getMaxOffset)
                 .orElse(-1L);

@@ -65,6 +65,8 @@ public final class AgentAnswers {
         HeartbeatReply.Builder reply = HeartbeatReply.newBuilder()
                 .setGroup(of(answer.view()))
                 .setLeaseMs(answer.leaseMs())
+                .setHasFormerMembers(answer.leaseMs() > 0
+                        && answer.view().group().promotion().isPresent())
                 .addAllLostTails(answer.lostTails())
                 .setAckRule(
                         answer.ackRule() == AckRule.ALL_IN_SYNC

@@ -24,6 +24,7 @@ import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.state.AckRule;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
+import io.mqcontroller.controller.state.ElectableOffer;
 import io.mqcontroller.controller.state.ElectionPause;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.Limits;
@@ -52,6 +53,8 @@ import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -184,7 +187,25 @@ public final class AgentRequests {
                 said.getMaster() == 0 ? Optional.empty() : Optional.of(id("known.master", said.getMaster())),
                 atLeast(0, "known.master_epoch", said.getMasterEpoch()),
                 new SyncStateSet(members, atLeast(0, "known.sync_state_set_epoch", said.getSyncStateSetEpoch())),
-                said.getWritesBlocked());
+                said.getWritesBlocked(),
+                electable(said.getElectable()));
+    }
+
+    private static ElectableOffer electable(io.mqcontroller.proto.controller.ElectableOffer said)
+            throws BadRequestException {
+        if (said.getVouchedCount() > Limits.MAX_IDS) {
+            throw new BadRequestException(
+                    "electable.vouched has " + said.getVouchedCount() + " entries; at most " + Limits.MAX_IDS);
+        }
+        List<BrokerId> vouched = new ArrayList<>();
+        for (long replica : said.getVouchedList()) {
+            vouched.add(id("electable.vouched", replica));
+        }
+        return new ElectableOffer(
+                said.getRecorded(),
+                vouched,
+                atLeast(0, "electable.log_epoch", said.getLogEpoch()),
+                said.getLogEnd() < 0 ? Long.MAX_VALUE : said.getLogEnd());
     }
 
     private static Candidacy candidacy(io.mqcontroller.proto.controller.Candidacy said) {
@@ -194,7 +215,8 @@ public final class AgentRequests {
                 said.hasBacklogOffset() ? Math.max(-1, said.getBacklogOffset()) : -1,
                 said.getTailKept(),
                 said.getAwaitsLease(),
-                said.getKeepsMembers());
+                said.getKeepsMembers(),
+                said.getStaysElectable());
     }
 
     public BrokerEnded brokerEnded(BrokerEndedRequest request) throws BadRequestException {
@@ -214,7 +236,8 @@ public final class AgentRequests {
                 id("broker_id", request.getBrokerId()),
                 atLeast(0, "master_epoch", request.getMasterEpoch()),
                 members,
-                atLeast(0, "known_set_epoch", request.getKnownSetEpoch()));
+                atLeast(0, "known_set_epoch", request.getKnownSetEpoch()),
+                electable(request.getElectable()));
     }
 
     public CleanBrokers cleanBrokers(CleanGroupRequest request) throws BadRequestException {

@@ -33,7 +33,7 @@ class FirstMembersTest {
         for (Agent agent : all) {
             agent.rule = AckRule.ALL_IN_SYNC;
             agent.broker.maxOffset = 1_000;
-            agent.candidacy = new Candidacy(0, 1_000, 0, true, true, true);
+            agent.candidacy = new Candidacy(0, 1_000, 0, true, true, true, false);
         }
         agents.pass(Agents.COUNTED_MS + 3_000);
         winner.fenced = true;

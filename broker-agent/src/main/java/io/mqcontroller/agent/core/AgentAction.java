@@ -215,7 +215,8 @@ public sealed interface AgentAction {
      *     the set is under way, the members of all sets that may be in force
      * @param counted how many members count towards the minimum
      */
-    record UseSyncStateSet(int masterEpoch, SyncStateSet confirmed, SortedSet<Long> acking, int counted)
+    record UseSyncStateSet(
+            int masterEpoch, SyncStateSet confirmed, SortedSet<Long> acking, int counted, boolean withholds)
             implements AgentAction {
         public UseSyncStateSet {
             acking = Collections.unmodifiableSortedSet(new TreeSet<>(acking));

@@ -15,6 +15,7 @@ import java.util.Objects;
  *     behind; empty: no reason
  * @param slaves of a master
  * @param switchProgress a number that rises while a role switch works through a backlog
+ * @param mayWithhold whether this master can let former members stay electable now
  */
 public record BrokerReport(
         int lastEpoch,
@@ -25,7 +26,8 @@ public record BrokerReport(
         int minInSyncReplicas,
         String unfit,
         List<SlaveProgress> slaves,
-        long switchProgress) {
+        long switchProgress,
+        boolean mayWithhold) {
     public BrokerReport {
         Objects.requireNonNull(wantedAckRule, "wantedAckRule");
         Objects.requireNonNull(unfit, "unfit");

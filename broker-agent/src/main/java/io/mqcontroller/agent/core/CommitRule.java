@@ -13,18 +13,27 @@ import org.jspecify.annotations.NullMarked;
  * @param recorded the size of the SyncStateSet that the controllers have confirmed. A slave that is still joining does not count
  *     towards the minimum, because it could not be elected.
  * @param minimum {@code minInSyncReplicas}
+ * @param withholds a replica outside the SyncStateSet may be electable, so nothing is committed, whatever the minimum
  */
 @NullMarked
-public record CommitRule(long master, Set<Long> members, int recorded, int minimum) {
+public record CommitRule(long master, Set<Long> members, int recorded, int minimum, boolean withholds) {
     /** Lies before every message. */
     public static final long NOTHING = -1;
 
+    public CommitRule(long master, Set<Long> members, int recorded, int minimum) {
+        this(master, members, recorded, minimum, false);
+    }
+
+    public CommitRule withholding(boolean changed) {
+        return new CommitRule(master, members, recorded, minimum, changed);
+    }
+
     public CommitRule withMinimum(int changed) {
-        return changed == minimum ? this : new CommitRule(master, members, recorded, changed);
+        return changed == minimum ? this : new CommitRule(master, members, recorded, changed, withholds);
     }
 
     public boolean hasMinimum() {
-        return recorded >= minimum;
+        return recorded >= minimum && !withholds;
     }
 
     /**

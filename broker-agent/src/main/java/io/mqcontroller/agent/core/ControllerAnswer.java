@@ -23,9 +23,15 @@ public sealed interface ControllerAnswer {
      * @param leaseMs counted from when the heartbeat was sent; 0: no lease
      * @param ackRule the rule that the leader counts on
      * @param handOver the sender, as master, is to hand over
+     * @param hasFormerMembers only with a lease: replicas outside the SyncStateSet are still electable
      */
-    record Heartbeat(GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver)
+    record Heartbeat(
+            GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver, boolean hasFormerMembers)
             implements ControllerAnswer {
+        public Heartbeat(GroupView group, long leaseMs, AckRule ackRule, Optional<HandOverOrder> handOver) {
+            this(group, leaseMs, ackRule, handOver, false);
+        }
+
         public Heartbeat {
             Objects.requireNonNull(group, "group");
             Objects.requireNonNull(ackRule, "ackRule");

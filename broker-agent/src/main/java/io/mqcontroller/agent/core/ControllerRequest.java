@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.core;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /**
@@ -54,12 +55,31 @@ public sealed interface ControllerRequest {
             long registeredMs,
             boolean masterGone,
             GroupView known,
-            boolean writesBlocked)
+            boolean writesBlocked,
+            Optional<ElectableOffer> electable)
             implements ControllerRequest {}
 
     /** Answered by {@link ControllerAnswer.Group}. */
-    record AlterSyncStateSet(long brokerId, int masterEpoch, SortedSet<Long> newSet, int knownSetEpoch)
-            implements ControllerRequest {}
+    record AlterSyncStateSet(
+            long brokerId,
+            int masterEpoch,
+            SortedSet<Long> newSet,
+            int knownSetEpoch,
+            Optional<ElectableOffer> electable)
+            implements ControllerRequest {
+        public AlterSyncStateSet(long brokerId, int masterEpoch, SortedSet<Long> newSet, int knownSetEpoch) {
+            this(brokerId, masterEpoch, newSet, knownSetEpoch, Optional.empty());
+        }
+    }
+
+    /**
+     * Names the replicas outside the SyncStateSet that may stay electable.
+     *
+     * @param recorded whether it includes the recorded former members
+     * @param vouched replicas that have everything that clients have seen
+     * @param logEpoch so has a candidate whose commit log reaches {@code logEnd} under this epoch; 0 names none
+     */
+    record ElectableOffer(boolean recorded, List<Long> vouched, int logEpoch, long logEnd) {}
 
     /** Answered by {@link ControllerAnswer.Group}. */
     record ElectMaster(long brokerId) implements ControllerRequest {}

@@ -30,6 +30,7 @@ final class Heartbeats implements AgentTask {
     private long lastStrong;
     private long firstResigned = Long.MAX_VALUE;
     private boolean blockedSaid;
+    private boolean offerSaid;
     private String unfitSaid = "";
     private long warnOfUnfitAtMs = Long.MAX_VALUE;
 
@@ -103,6 +104,10 @@ final class Heartbeats implements AgentTask {
             soon();
         }
         blockedSaid = permit.blocksMaster();
+        if (offerSaid && keeper.withholds() && keeper.offerWithLease().isEmpty()) {
+            offerSaid = false;
+            soon();
+        }
         if (!unfit().equals(unfitSaid)) {
             if (unfitSaid.isEmpty()) {
                 warnOfUnfitAtMs = shared.nowMs + UNFIT_WARNING_MS;
@@ -169,7 +174,9 @@ final class Heartbeats implements AgentTask {
                 shared.nowMs - shared.registeredAtMs,
                 shared.isMasterGone(),
                 shared.view,
-                permit.blocksMaster());
+                permit.blocksMaster(),
+                keeper.offerWithLease());
+        offerSaid = heartbeat.electable().isPresent();
         Requests.Sent sent = search.isWithLeader() ? requests.ask(heartbeat) : requests.askSilentLeader(heartbeat);
         if (report.wantedAckRule() == AckRule.ALL_IN_SYNC) {
             lastStrong = sent.number();
@@ -215,6 +222,7 @@ final class Heartbeats implements AgentTask {
         }
         if (answer.leaseMs() > 0) {
             lease.onGranted(sent.sentMs(), answer.leaseMs());
+            keeper.onLease(heartbeat, answer);
         }
         boolean agreed = heartbeat.ackRule() == AckRule.WEAKER && answer.ackRule() == AckRule.WEAKER;
         if (shared.ruleInForce == AckRule.ALL_IN_SYNC

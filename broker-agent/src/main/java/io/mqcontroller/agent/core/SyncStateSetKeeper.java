@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.core;
 
 import io.mqcontroller.agent.core.AgentAction.Note.Kind;
+import io.mqcontroller.agent.core.ControllerRequest.ElectableOffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,6 +41,7 @@ final class SyncStateSetKeeper implements AgentTask {
     private final Requests requests;
     private final LeaderSearch search;
     private final Promises promises;
+    private final FormerMembers former;
     private final List<SortedSet<Long>> inDoubt = new ArrayList<>();
     private SyncStateSet confirmed = SharedState.NOTHING_KNOWN.syncStateSet();
     private int epoch = SharedState.NO_EPOCH;
@@ -52,6 +55,7 @@ final class SyncStateSetKeeper implements AgentTask {
     private long reportedMs;
     private SortedSet<Long> told = new TreeSet<>();
     private int toldCount;
+    private boolean toldWithholds;
 
     /** @param markOffset what must be reached; -1 until the broker is known to count them */
     private record Joining(SortedSet<Long> slaves, long markOffset) {}
@@ -64,6 +68,7 @@ final class SyncStateSetKeeper implements AgentTask {
         this.requests = requests;
         this.search = search;
         this.promises = promises;
+        former = new FormerMembers(shared);
         evictions = new Evictions(shared);
         kept = new KeptMembers(shared, confirmed.members());
     }
@@ -80,6 +85,23 @@ final class SyncStateSetKeeper implements AgentTask {
     /** Whether a member has yet to confirm the log with which this master began. */
     boolean awaitsMembers() {
         return kept.awaitsAny();
+    }
+
+    /** Whether a replica outside the set may be electable. */
+    boolean withholds() {
+        return isAtWork() && former.withholds();
+    }
+
+    /** The former members that may stay electable with the next lease. */
+    Optional<ElectableOffer> offerWithLease() {
+        return isAtWork() ? former.offerWithLease(confirmed.members().size()) : Optional.empty();
+    }
+
+    /** This master was granted a lease. The view in the response has been taken in. */
+    void onLease(ControllerRequest.Heartbeat heartbeat, ControllerAnswer.Heartbeat answer) {
+        boolean settled = inDoubt.isEmpty() && answer.group().syncStateSet().epoch() == confirmed.epoch();
+        former.onLease(heartbeat.electable(), answer.hasFormerMembers(), settled);
+        tellIfChanged();
     }
 
     /** The replicas whose confirmation counts. */
@@ -105,6 +127,7 @@ final class SyncStateSetKeeper implements AgentTask {
         reportedMs = shared.nowMs;
         confirmed = shared.view.syncStateSet();
         kept = new KeptMembers(shared, confirmed.members());
+        former.onPromotion(confirmed.members().size());
         told = new TreeSet<>();
         tell();
     }
@@ -120,6 +143,7 @@ final class SyncStateSetKeeper implements AgentTask {
             return;
         }
         confirmed = recorded;
+        former.onSetRecorded();
         kept.observe(confirmed.members(), Set.of());
         inDoubt.clear();
         joining = null;
@@ -132,11 +156,15 @@ final class SyncStateSetKeeper implements AgentTask {
         SortedSet<Long> acking = acking();
         told = acking;
         toldCount = counted();
-        shared.actions.add(new AgentAction.UseSyncStateSet(epoch, confirmed, acking, toldCount));
+        toldWithholds = former.withholds();
+        if (!kept.awaitsAny()) {
+            former.onMembersPresent();
+        }
+        shared.actions.add(new AgentAction.UseSyncStateSet(epoch, confirmed, acking, toldCount, toldWithholds));
     }
 
     private void tellIfChanged() {
-        if (!acking().equals(told) || counted() != toldCount) {
+        if (!acking().equals(told) || counted() != toldCount || former.withholds() != toldWithholds) {
             tell();
         }
     }
@@ -199,10 +227,12 @@ final class SyncStateSetKeeper implements AgentTask {
 
     /** To be called only with a report that was made after the last step. */
     void onReport() {
+        former.observeLog();
         if (!isAtWork() || shared.stopping) {
             return;
         }
         reportedMs = shared.nowMs;
+        former.onReport();
         evictions.observe(kept.presentOf(confirmed.members()));
         if (kept.awaitsAny()) {
             kept.observe(confirmed.members(), reached(shared.report.maxOffset()));
@@ -308,10 +338,21 @@ final class SyncStateSetKeeper implements AgentTask {
         if (certain) {
             inDoubt.add(wanted);
         }
+        Optional<ElectableOffer> offer = former.offerWithSet(wanted.size(), soundMembersOutside(wanted));
         Requests.Sent request = requests.ask(
-                new ControllerRequest.AlterSyncStateSet(shared.brokerId, epoch, wanted, confirmed.epoch()));
+                new ControllerRequest.AlterSyncStateSet(shared.brokerId, epoch, wanted, confirmed.epoch(), offer));
         sent = new Change(request.number(), wanted, certain);
         shared.actions.note(Kind.SYNC_STATE_SET, "asks for " + wanted + " instead of " + confirmed);
+    }
+
+    private List<Long> soundMembersOutside(Set<Long> wanted) {
+        List<Long> sound = new ArrayList<>();
+        for (long member : kept.presentOf(confirmed.members())) {
+            if (!wanted.contains(member) && !evictions.watch(member).hasOtherData()) {
+                sound.add(member);
+            }
+        }
+        return sound;
     }
 
     /** The answer itself was a view; if that did not settle the matter, the answer was an old one. */

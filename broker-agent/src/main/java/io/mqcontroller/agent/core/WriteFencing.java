@@ -37,7 +37,7 @@ final class WriteFencing implements AgentTask {
 
     boolean isAlone() {
         SortedSet<Long> confirmed = keeper.confirmed().members();
-        return SafetyRules.isAlone(shared.brokerId, confirmed, keeper.isChanging());
+        return SafetyRules.isAlone(shared.brokerId, confirmed, keeper.isChanging()) && !keeper.withholds();
     }
 
     long allowedUntilMs() {
@@ -118,7 +118,7 @@ final class WriteFencing implements AgentTask {
         if (shared.nowMs < promises.untilMs()) {
             return "it has promised a peer not to accept writes";
         }
-        return shared.settings.leaseMode() == LeaseMode.STRICT
+        return shared.settings.leaseMode() == LeaseMode.STRICT || keeper.withholds()
                 ? "no lease from the controllers"
                 : "no lease from the controllers, and not all of " + keeper.acking() + " confirm";
     }

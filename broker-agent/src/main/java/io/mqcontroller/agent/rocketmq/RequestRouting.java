@@ -18,6 +18,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.ReplyChannels;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestAdmission;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
+import io.mqcontroller.agent.rocketmq.forwarding.WithholdingHook;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
@@ -202,6 +203,10 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             port.registerProcessor(AgentRequest.LOG_RANGE.code(), group.guard(new LogRangeProcessor(log)), logReader);
             port.registerProcessor(AgentRequest.AUTHENTICATES.code(), group.guard(credentials), null);
             tables.serveAt(port);
+            port.registerRPCHook(new WithholdingHook(
+                    replication.withholding(),
+                    () -> tables.leads() ? broker.getMessageStore().getStateMachineVersion() : 0,
+                    broker.getConsumerOffsetManager()));
             port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
             port.registerProcessor(
                     AgentRequest.QUEUE_STATES.code(), group.guard(parked.around(queues, queueReader)), queueReader);

@@ -292,10 +292,25 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public void acknowledgeBy(SortedSet<Long> members, int recorded) {
-        CommitRule rule = replication.ruleFor(members, recorded);
+        acknowledgeBy(members, recorded, false);
+    }
+
+    @Override
+    public void acknowledgeBy(SortedSet<Long> members, int recorded, boolean withholds) {
+        CommitRule rule = replication.ruleFor(members, recorded).withholding(withholds);
         forwarding.admission().onSyncStateSet(rule.hasMinimum());
         replication.commitBy(rule);
         tables.onMembersChanged();
+    }
+
+    @Override
+    public boolean mayWithhold() {
+        return store.isSyncDiskFlush() && replication.withholding().isAllowed();
+    }
+
+    @Override
+    public boolean staysElectable() {
+        return store.isSyncDiskFlush() && comparer.flatMap(LogComparer::damage).isEmpty();
     }
 
     @Override

@@ -205,7 +205,7 @@ final class ActionExecutor implements AgentAction.Executor {
 
     @Override
     public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
-        parts.replica().acknowledgeBy(action.acking(), action.counted());
+        parts.replica().acknowledgeBy(action.acking(), action.counted(), action.withholds());
     }
 
     @Override

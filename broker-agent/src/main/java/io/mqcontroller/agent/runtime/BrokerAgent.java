@@ -287,7 +287,8 @@ public final class BrokerAgent {
                 replica.durability().map(Durability::minInSyncReplicas).orElse(1),
                 probe.unfit(),
                 slaves,
-                replica.switchProgress());
+                replica.switchProgress(),
+                replica.mayWithhold());
     }
 
     static ScheduledExecutorService singleThread(String name) {

@@ -29,6 +29,7 @@ import io.mqcontroller.proto.controller.ConnectionCount;
 import io.mqcontroller.proto.controller.ControllerMember;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.ElectMasterRequest;
+import io.mqcontroller.proto.controller.ElectableOffer;
 import io.mqcontroller.proto.controller.GroupName;
 import io.mqcontroller.proto.controller.GroupRequest;
 import io.mqcontroller.proto.controller.HandOverReport;
@@ -120,13 +121,16 @@ public final class ControllerCodec {
                             .setHaAddress(register.haAddress()))
                     .build();
         } else if (request instanceof ControllerRequest.AlterSyncStateSet alter) {
-            return frame.setAlterSyncStateSet(AlterSyncStateSetRequest.newBuilder()
-                            .setGroup(group)
-                            .setBrokerId(alter.brokerId())
-                            .setMasterEpoch(alter.masterEpoch())
-                            .addAllNewSet(alter.newSet())
-                            .setKnownSetEpoch(alter.knownSetEpoch()))
-                    .build();
+            AlterSyncStateSetRequest.Builder change = AlterSyncStateSetRequest.newBuilder()
+                    .setGroup(group)
+                    .setBrokerId(alter.brokerId())
+                    .setMasterEpoch(alter.masterEpoch())
+                    .addAllNewSet(alter.newSet())
+                    .setKnownSetEpoch(alter.knownSetEpoch());
+            if (alter.electable().isPresent()) {
+                change.setElectable(message(alter.electable().get()));
+            }
+            return frame.setAlterSyncStateSet(change).build();
         } else if (request instanceof ControllerRequest.ElectMaster elect) {
             return frame.setElectMaster(
                             ElectMasterRequest.newBuilder().setGroup(group).setBrokerId(elect.brokerId()))
@@ -169,6 +173,8 @@ public final class ControllerCodec {
         status.setStoreRejection(truncated(rejection)).setDiskNearlyFull(store.diskNearlyFull());
         replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
                 .setBrokerVersionWarning(truncated(release.warning())));
+        KnownState.Builder known = known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked());
+        heartbeat.electable().ifPresent(offer -> known.setElectable(message(offer)));
         return HeartbeatRequest.newBuilder()
                 .setGroup(group)
                 .setBrokerId(heartbeat.brokerId())
@@ -196,7 +202,7 @@ public final class ControllerCodec {
                         .setFailed(heartbeat.handOver().failed()))
                 .setRegisteredMs(heartbeat.registeredMs())
                 .setMasterGone(heartbeat.masterGone())
-                .setKnown(known(heartbeat.known()).setWritesBlocked(heartbeat.writesBlocked()))
+                .setKnown(known)
                 .setCandidacy(candidacy())
                 .build();
     }
@@ -291,6 +297,7 @@ public final class ControllerCodec {
                 .isPresent();
         Candidacy.Builder candidacy = Candidacy.newBuilder()
                 .setAwaitsLease(true)
+                .setStaysElectable(replica.staysElectable())
                 .setKeepsMembers(needsSlaves && replica.supportsKeptMembers());
         replica.logExtent().ifPresent(log -> candidacy
                 .setMinOffset(log.minOffset())
@@ -298,6 +305,14 @@ public final class ControllerCodec {
                 .setBacklogOffset(log.backlogOffset())
                 .setTailKept(log.tailKept()));
         return candidacy;
+    }
+
+    private static ElectableOffer.Builder message(ControllerRequest.ElectableOffer offer) {
+        return ElectableOffer.newBuilder()
+                .setRecorded(offer.recorded())
+                .addAllVouched(offer.vouched())
+                .setLogEpoch(offer.logEpoch())
+                .setLogEnd(offer.logEnd());
     }
 
     private static KnownState.Builder known(GroupView view) {
@@ -356,7 +371,8 @@ public final class ControllerCodec {
                         view(frame.getHeartbeat().getGroup()),
                         frame.getHeartbeat().getLeaseMs(),
                         ackRule(frame.getHeartbeat().getAckRule()),
-                        order(frame.getHeartbeat()));
+                        order(frame.getHeartbeat()),
+                        frame.getHeartbeat().getHasFormerMembers());
             case CLUSTER ->
                 new ControllerAnswer.Members(frame.getCluster().getMembersList().stream()
                         .map(ControllerMember::getAddress)

@@ -83,6 +83,26 @@ public interface BrokerReplica {
     }
 
     /**
+     * The same for a broker that {@link #mayWithhold}.
+     *
+     * @param withholds a replica outside the set may be electable. From the return on, the broker acknowledges no write, confirms no
+     *     change of its metadata, and lets consumers read no further message
+     */
+    default void acknowledgeBy(SortedSet<Long> members, int recorded, boolean withholds) {
+        acknowledgeBy(members, recorded);
+    }
+
+    /** Whether this master can withhold now. If not, the agent has the controllers drop the former members, which ends the withholding. */
+    default boolean mayWithhold() {
+        return false;
+    }
+
+    /** Whether this replica may stay electable outside the SyncStateSet: it syncs what it confirms, and is consistent. From any thread. */
+    default boolean staysElectable() {
+        return false;
+    }
+
+    /**
      * Begins to prepare a switchover or a graceful stop while this master still writes, for example by connecting to the successor.
      * The master may keep its role after all.
      *

@@ -29,6 +29,7 @@ final class AgentHarness {
     AckRule wanted = AckRule.ALL_IN_SYNC;
     int minimum = 1;
     long switchProgress;
+    boolean mayWithhold;
     String unfit = "";
     List<SlaveProgress> slaves = List.of();
     long connection;
@@ -73,7 +74,8 @@ final class AgentHarness {
     }
 
     BrokerReport report() {
-        return new BrokerReport(lastEpoch, maxOffset, confirmOffset, 0, wanted, minimum, unfit, slaves, switchProgress);
+        return new BrokerReport(
+                lastEpoch, maxOffset, confirmOffset, 0, wanted, minimum, unfit, slaves, switchProgress, mayWithhold);
     }
 
     AgentHarness tick() {

@@ -25,7 +25,7 @@ public final class AgentWire {
         InvocationHandler reports = (replica, method, arguments) -> switch (method.getName()) {
             case "logExtent" -> Optional.of(log);
             case "durability" -> Optional.of(durability);
-            case "supportsKeptMembers" -> true;
+            case "supportsKeptMembers", "staysElectable" -> true;
             default -> InvocationHandler.invokeDefault(replica, method, arguments);
         };
         BrokerReplica replica = (BrokerReplica) Proxy.newProxyInstance(

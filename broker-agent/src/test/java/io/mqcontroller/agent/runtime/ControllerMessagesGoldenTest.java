@@ -143,7 +143,8 @@ class ControllerMessagesGoldenTest {
                                 23,
                                 flag.equals("masterGone"),
                                 VIEW,
-                                flag.equals("writesBlocked")));
+                                flag.equals("writesBlocked"),
+                                Optional.empty()));
     }
 
     private static ControllerCodec codec(String flag, LogComparison.State log) {

@@ -401,6 +401,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
     @Override
     public void useSyncStateSet(AgentAction.UseSyncStateSet action) {
         if (broker.isMaster() && action.masterEpoch() == broker.roleEpoch()) {
+            broker.writes().withhold(action.withholds());
             broker.writes().acknowledgeBy(action.acking(), action.counted());
             broker.admission().onSyncStateSet(broker.writes().commitRule().hasMinimum(), broker.nowMs());
             simulation.invariants().onSetConfirmed(broker, broker.roleEpoch(), action.confirmed());

@@ -52,7 +52,11 @@ class AgentInterference {
             return new ControllerAnswer.Group(change.apply(group.group()));
         } else if (answer instanceof ControllerAnswer.Heartbeat heartbeat) {
             return new ControllerAnswer.Heartbeat(
-                    change.apply(heartbeat.group()), heartbeat.leaseMs(), heartbeat.ackRule(), heartbeat.handOver());
+                    change.apply(heartbeat.group()),
+                    heartbeat.leaseMs(),
+                    heartbeat.ackRule(),
+                    heartbeat.handOver(),
+                    heartbeat.hasFormerMembers());
         }
         return answer;
     }

@@ -81,6 +81,13 @@ class AgentSimulationTest {
         Simulation.of(seed, Scenario.RECOMMENDED).run();
     }
 
+    @ParameterizedTest(name = "seed {0} with a changing minimum")
+    @MethodSource("firstSeeds")
+    @Tag("extended")
+    void staysSafeWhenTheMinimumChanges(long seed) {
+        Simulation.of(seed, Scenario.CHANGING_MINIMUM).run();
+    }
+
     @ParameterizedTest(name = "seed {0} with failing promotions")
     @MethodSource("firstSeeds")
     @Tag("extended")

@@ -43,6 +43,12 @@ final class EvictionMutants {
                 .clear());
     }
 
+    /** A master relies on the minimum to protect its former members. */
+    static AgentInterference neverWithholds() {
+        return beforeEachStep((agent, nowMs) ->
+                Reflection.setField(Reflection.field(Reflection.field(agent, "keeper"), "former"), "offered", false));
+    }
+
     static AgentInterference noBackoff() {
         return beforeEachStep((agent, nowMs) -> straggling(agent).values().forEach(EvictionMutants::forgetBackoff));
     }

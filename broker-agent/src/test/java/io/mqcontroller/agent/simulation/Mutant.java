@@ -84,6 +84,13 @@ enum Mutant implements Mutation {
         }
     },
     KEPT_MEMBER_NOT_AWAITED(EvictionMutants::awaitsNoKeptMember, Scenario.of(ReplicationFaults.Kind.KEPT_MEMBER_LAGS)),
+    FORMER_MEMBER_NOT_AWAITED(EvictionMutants::neverWithholds, Scenario.CHANGING_MINIMUM),
+    CONSUMERS_READ_PAST_A_FORMER_MEMBER(Scenario.of(ReplicationFaults.Kind.ONLY_THE_SLAVES_RETURN)) {
+        @Override
+        public boolean withholdsFromConsumers() {
+            return false;
+        }
+    },
     JOINING_STRAGGLER_STAYS(
             EvictionMutants::measuresOnlyMembers, Scenario.of(ReplicationFaults.Kind.JOINING_SLAVE_HANGS)),
     STRAGGLER_MEASURED_AGAINST_THE_MASTER(Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)) {

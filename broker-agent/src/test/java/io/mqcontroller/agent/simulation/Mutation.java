@@ -62,6 +62,10 @@ interface Mutation {
         return said;
     }
 
+    default boolean withholdsFromConsumers() {
+        return true;
+    }
+
     default boolean forgetsPermitAtAck() {
         return false;
     }

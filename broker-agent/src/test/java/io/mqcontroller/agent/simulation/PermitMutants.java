@@ -61,7 +61,8 @@ final class PermitMutants {
                     heartbeat.group(),
                     change.applyAsLong(heartbeat.leaseMs()),
                     heartbeat.ackRule(),
-                    heartbeat.handOver());
+                    heartbeat.handOver(),
+                    heartbeat.hasFormerMembers());
             return new AgentEvent.Answered(answered.connection(), answered.request(), altered);
         }
         return answered;

@@ -60,7 +60,9 @@ final class ReplicationFaults {
         KEPT_MEMBER_LAGS,
         KEPT_MEMBER_HANGS,
         KEPT_MEMBER_IS_KILLED,
-        WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS
+        WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS,
+        ONLY_THE_SLAVES_RETURN,
+        ONLY_THE_OLD_MASTER_IS_REACHABLE
     }
 
     private final Simulation simulation;
@@ -129,6 +131,8 @@ final class ReplicationFaults {
             case KEPT_MEMBER_HANGS -> failKeptMember(second::pause);
             case KEPT_MEMBER_IS_KILLED -> failKeptMember(second::crash);
             case WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS -> killWinnerWithItsFirstLease();
+            case ONLY_THE_SLAVES_RETURN -> loseLoneMaster();
+            case ONLY_THE_OLD_MASTER_IS_REACHABLE -> failOverToAnUnreachableSlave();
         }
     }
 
@@ -283,6 +287,34 @@ final class ReplicationFaults {
         when("the winner has a lease", () -> first.status().orElseThrow().leaseUntilMs() > first.nowMs(), () -> {
             first.crash();
             require(new WritesResume(List.of(master, second), REPLACEMENT_MS, simulation::virtualMs));
+        });
+    }
+
+    private void loseLoneMaster() {
+        first.crash();
+        after(2_000, () -> faults.partition(second, 1_000_000));
+        after(2_200, () -> {
+            second.crash();
+            second.keepTail();
+        });
+        when(
+                "the master is alone",
+                () -> !isMember(first) && !isMember(second),
+                () -> after(1_000, () -> {
+                    master.crash();
+                    second.start();
+                    first.start();
+                    require(new WritesResume(slaves, REPLACEMENT_MS, simulation::virtualMs));
+                }));
+    }
+
+    private void failOverToAnUnreachableSlave() {
+        slaves.forEach(slave -> faults.blockReplicationPort(slave, UNTIL_HEALED_US));
+        master.crash();
+        master.keepTail();
+        after(4_000, () -> {
+            master.start();
+            require(new WritesResume(List.of(master), REPLACEMENT_MS, simulation::virtualMs));
         });
     }
 

@@ -265,7 +265,8 @@ final class RocketMqControl implements BrokerControl {
                 0,
                 false,
                 new GroupView(0, 0, SyncStateSet.of(0, List.of()), List.of()),
-                false);
+                false,
+                Optional.empty());
         List.copyOf(sessions.values()).forEach(session -> session.send(0, heartbeat));
     }
 

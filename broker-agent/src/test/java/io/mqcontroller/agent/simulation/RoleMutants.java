@@ -56,7 +56,8 @@ final class RoleMutants {
     }
 
     private static AgentAction using(AgentAction.UseSyncStateSet use, SortedSet<Long> acking) {
-        return new AgentAction.UseSyncStateSet(use.masterEpoch(), use.confirmed(), acking, use.counted());
+        return new AgentAction.UseSyncStateSet(
+                use.masterEpoch(), use.confirmed(), acking, use.counted(), use.withholds());
     }
 
     /** Slaves outside the set count as caught up when they have reached the master's epoch. */
@@ -125,7 +126,8 @@ final class RoleMutants {
                 report.minInSyncReplicas(),
                 report.unfit(),
                 slaves,
-                report.switchProgress());
+                report.switchProgress(),
+                report.mayWithhold());
     }
 
     /** The broker is not fenced when its role is given away. */

@@ -28,6 +28,17 @@ record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> scr
     static final Scenario LIFECYCLE =
             new Scenario(Lifecycle::plan, (simulation, chance) -> new Lifecycle(simulation, chance).begin());
 
+    static final Scenario CHANGING_MINIMUM =
+            new Scenario(chance -> Plan.draw(chance).withMinimum(3, 1, 3_000), Scenario::administer);
+
+    private static void administer(Simulation simulation, Chance chance) {
+        int minimum = simulation.isHealed() ? 1 : chance.oneOf(1, 2, 2, 3);
+        simulation.brokers().forEach(broker -> broker.administer(minimum, chance.permille(150)));
+        if (!simulation.isHealed()) {
+            simulation.time().after(chance.between(100_000, 6_000_000), () -> administer(simulation, chance));
+        }
+    }
+
     /** A scenario without a script. */
     static Scenario random(Function<Chance, Plan> plans) {
         return new Scenario(plans, (simulation, chance) -> {});

@@ -37,6 +37,8 @@ final class SimBroker extends SimProcess implements Broker {
     private boolean epochsMistaken;
     private boolean promotionsFail;
     private boolean tailKept;
+    private int minimum;
+    private boolean changesMetadata;
 
     // The fields from here on belong to one life of the process.
     private BrokerControl control;
@@ -71,6 +73,7 @@ final class SimBroker extends SimProcess implements Broker {
         super(simulation, group.brokerName() + "-" + number + ":10911", chance);
         this.group = group;
         this.wantedRule = rule;
+        minimum = simulation.plan().minInSyncReplicas();
         this.retention = retention;
         this.neighbours = neighbours;
         log = new BrokerLog(simulation.quietTopic());
@@ -153,6 +156,11 @@ final class SimBroker extends SimProcess implements Broker {
         }
     }
 
+    /** The broker knows that its crash has lost nothing, as with {@code SYNC_FLUSH}. */
+    void keepTail() {
+        tailKept = true;
+    }
+
     /** The machine has lost what was not flushed, from this offset on. */
     void loseTail(int kept) {
         tailKept = false;
@@ -196,6 +204,26 @@ final class SimBroker extends SimProcess implements Broker {
     void expire(int until) {
         log.expire(until);
         retention.expire(log.begin());
+    }
+
+    int minimum() {
+        return minimum;
+    }
+
+    /** An operator sets the minimum, and may wait for the confirmation of a change. */
+    void administer(int newMinimum, boolean awaitsChange) {
+        minimum = newMinimum;
+        changesMetadata = awaitsChange;
+    }
+
+    @Override
+    public boolean withholds() {
+        return writes.commitRule().withholds();
+    }
+
+    @Override
+    public int readableEnd() {
+        return Math.max(epochStart, confirmOffset());
     }
 
     void wantRule(AckRule other) {
@@ -367,10 +395,11 @@ final class SimBroker extends SimProcess implements Broker {
                 confirmOffset(),
                 epochStart,
                 wantedRule,
-                simulation.mutant().reportedMinimum(simulation.plan().minInSyncReplicas()),
+                simulation.mutant().reportedMinimum(minimum),
                 unfit,
                 isMaster() ? replication.progress() : List.of(),
-                0);
+                0,
+                !changesMetadata);
     }
 
     /** As its agent tells the leader. No client consumes anything, so all that has not expired is backlog. */

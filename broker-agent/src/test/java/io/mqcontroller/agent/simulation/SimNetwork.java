@@ -75,6 +75,10 @@ final class SimNetwork {
         blockedPorts.put(broker.name, silently);
     }
 
+    boolean isReplicationPortBlocked(String broker) {
+        return blockedPorts.containsKey(broker);
+    }
+
     void openReplicationPort(SimBroker broker) {
         blockedPorts.remove(broker.name);
     }

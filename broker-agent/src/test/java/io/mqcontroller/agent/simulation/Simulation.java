@@ -3,6 +3,7 @@ package io.mqcontroller.agent.simulation;
 import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.simulation.invariant.AcknowledgedHasMinimumCopies;
 import io.mqcontroller.agent.simulation.invariant.EvictionKeepsTheFloor;
+import io.mqcontroller.agent.simulation.invariant.FormerMembersMissNothing;
 import io.mqcontroller.agent.simulation.invariant.HoldIsBounded;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.Invariants;
@@ -94,7 +95,11 @@ public final class Simulation {
         without.addAll(mutant.without());
         this.invariants = new Invariants(List.copyOf(brokers.values()), plan.driftPpm(), plan.unclean(), without);
         invariants.add(new EvictionKeepsTheFloor(plan.minInSyncReplicas(), plan.haMaxTimeSlaveNotCatchupMs()));
-        invariants.add(new HoldIsBounded(plan.minInSyncReplicas(), this::virtualMs));
+        if (!scenario.equals(Scenario.CHANGING_MINIMUM)) {
+            // It counts from the moment at which the set falls below a fixed minimum.
+            invariants.add(new HoldIsBounded(plan.minInSyncReplicas(), this::virtualMs));
+        }
+        invariants.add(new FormerMembersMissNothing(brokers()));
         if (plan.minInSyncReplicas() > 1) {
             invariants.add(new MembersHaveWhatIsServed(brokers()));
             invariants.add(new AcknowledgedHasMinimumCopies(brokers(), plan.minInSyncReplicas()));

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.ControllerAnswer;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.GroupView;
+import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.AgentWire;
 import io.mqcontroller.agent.spi.Durability;
@@ -113,6 +114,18 @@ final class WireConnection {
             return frame;
         }
         HeartbeatRequest.Builder mutated = frame.getHeartbeat().toBuilder().setResigns(mutant.resigns(beat));
+        for (ReplicaView peer : beat.known().replicas()) {
+            if (peer.brokerId() != beat.brokerId()
+                    && beat.known().syncStateSet().members().size() == 1
+                    && simulation.network().isReplicationPortBlocked(peer.address())) {
+                // Only beside a lone master, so that elections still choose unreachable replicas.
+                mutated.getStatusBuilder()
+                        .getHealthBuilder()
+                        .setSyncStateSetEpoch(beat.known().syncStateSet().epoch())
+                        .addFailedChecksBuilder()
+                        .setBrokerId(peer.brokerId());
+            }
+        }
         mutated.getHandOverBuilder().setTo(mutant.heir(beat.handOver().to()));
         return frame.toBuilder()
                 .setHeartbeat(mutant.checksRecordedSet() ? mutated : mutated.clearKnown())

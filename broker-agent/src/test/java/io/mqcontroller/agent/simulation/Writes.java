@@ -21,6 +21,7 @@ final class Writes {
     private AckRule rule = AckRule.ALL_IN_SYNC;
     private SortedSet<Long> acking = new TreeSet<>();
     private int recorded;
+    private boolean withholds;
     private int confirmOffset;
 
     private record Pending(int offset, long message, long flushedUs) {}
@@ -34,6 +35,7 @@ final class Writes {
     /** The broker has become master. */
     void begin(AckRule newRule, SortedSet<Long> members) {
         rule = newRule;
+        withholds = false;
         acknowledgeBy(members, members.size());
         confirmOffset = 0;
     }
@@ -49,6 +51,14 @@ final class Writes {
         acking = new TreeSet<>(members);
     }
 
+    void withhold(boolean now) {
+        if (now) {
+            // The offset is computed on demand, and stays from here on.
+            confirmOffset();
+        }
+        withholds = now;
+    }
+
     boolean waitsFor(long member) {
         return acking.contains(member);
     }
@@ -60,11 +70,7 @@ final class Writes {
     CommitRule commitRule() {
         return broker.simulation
                 .mutant()
-                .commitRule(new CommitRule(
-                        broker.brokerId(),
-                        acking,
-                        recorded,
-                        broker.simulation.plan().minInSyncReplicas()));
+                .commitRule(new CommitRule(broker.brokerId(), acking, recorded, broker.minimum(), withholds));
     }
 
     boolean isWritable() {
@@ -140,7 +146,12 @@ final class Writes {
         if (!broker.isMaster()) {
             return replication.confirmed();
         }
-        CommitRule withoutMinimum = new CommitRule(broker.brokerId(), acking, recorded, 1);
+        CommitRule withoutMinimum = new CommitRule(
+                broker.brokerId(),
+                acking,
+                recorded,
+                1,
+                withholds && broker.simulation.mutant().withholdsFromConsumers());
         confirmOffset = Math.max(confirmOffset, (int) offsetBy(withoutMinimum, replication.confirmations(false)));
         return confirmOffset;
     }

@@ -114,6 +114,7 @@ class AgentHaClient extends WakeableHaClient {
                 && !store.isShutdown()
                 && !reserve.isReached()
                 && interruptibly(() -> preparation.awaitPlan(master))
+                && (inSyncStateSet.getAsBoolean() || !preparation.postponesTruncation(this::replicates))
                 && (preparation.prepare(master) || preparation.mustGoByEpochs(this::replicates))
                 && super.connectMaster();
     }

@@ -19,6 +19,7 @@ import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +56,11 @@ import org.rocksdb.RocksDBException;
 public final class ConfirmedHaService extends AutoSwitchHAService {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
+    /** Stands for the former members in RocketMQ's copy of the SyncStateSet. */
+    private static final long FORMER_MEMBERS = -2;
+
     private final Runnable progressed;
+    private final Withholding withholding;
     private volatile long brokerId;
 
     private volatile ReplicatedState states = ReplicatedState.NONE;
@@ -93,6 +98,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         this.topics = topics;
         this.inSyncStateSet = inSyncStateSet;
         this.progressed = progressed;
+        withholding = new Withholding(() -> rule.withholds(), progressed, Clock::monotonicMs);
         this.replicaLogs = replicaLogs;
     }
 
@@ -464,9 +470,26 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return new HashSet<>(rule.members());
     }
 
+    /** With a set of one, RocketMQ lets consumers read the whole log. */
     @Override
     public Set<Long> getLocalSyncStateSet() {
-        return new HashSet<>(rule.members());
+        CommitRule now = rule;
+        Set<Long> awaited = new HashSet<>(now.members());
+        if (now.withholds()) {
+            awaited.add(FORMER_MEMBERS);
+        }
+        return awaited;
+    }
+
+    @Override
+    public long computeConfirmOffset() {
+        // Before the check, because the set may shrink meanwhile.
+        long ofMembers = super.computeConfirmOffset();
+        return rule.withholds() ? getDefaultMessageStore().getConfirmOffsetDirectly() : ofMembers;
+    }
+
+    public Withholding withholding() {
+        return withholding;
     }
 
     /**

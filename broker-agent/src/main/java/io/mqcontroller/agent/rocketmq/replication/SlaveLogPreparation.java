@@ -128,6 +128,24 @@ public final class SlaveLogPreparation {
         }
     }
 
+    /**
+     * Discards a finished plan that would truncate the log while the master's replication port is unreachable. After a restart, the replica
+     * would then have less than its mark, and could not replace that master.
+     */
+    boolean postponesTruncation(BooleanSupplier replicates) {
+        try {
+            if (planning.get().filter(Plan::cuts).isEmpty() || replicates.getAsBoolean()) {
+                return false;
+            }
+        } catch (ExecutionException reportedByPrepare) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        planning = null;
+        return true;
+    }
+
     /** Whether copying may begin now. To be called after {@link #awaitPlan} has returned true. */
     boolean prepare(String masterAddress) {
         try {

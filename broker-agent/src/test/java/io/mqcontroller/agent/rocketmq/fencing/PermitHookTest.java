@@ -72,6 +72,27 @@ class PermitHookTest extends StoreScenario {
         assertEquals(PutMessageStatus.FLUSH_SLAVE_TIMEOUT, master.write("admitted just before the last slave left"));
     }
 
+    @Test
+    void aWithholdingMasterShowsNoUnconfirmedMessageAndStoresNoneOfItsOwn() throws Exception {
+        StoreReplica master = fencedMaster(() -> false);
+        DefaultMessageStore store = master.store();
+        ConfirmedHaService replication = (ConfirmedHaService) store.getHaService();
+        store.getMessageStoreConfig().setAllAckInSyncStateSet(true);
+        store.getMessageStoreConfig().setSlaveTimeout(1);
+        store.getPutMessageHookList().add(new MinimumHook(writes, replication::commitRule));
+        permit.grantWithoutEnd(1);
+        replication.setSyncStateSet(Set.of(1L, 2L));
+        assertEquals(PutMessageStatus.FLUSH_SLAVE_TIMEOUT, master.write("the slave lacks it"));
+
+        replication.commitBy(replication.ruleFor(Set.of(1L), 1).withholding(true));
+        assertEquals(0, store.getConfirmOffset());
+        assertThrows(OwnWrites.RoleLostError.class, () -> deliver(store));
+
+        replication.commitBy(replication.ruleFor(Set.of(1L), 1));
+        assertEquals(store.getMaxPhyOffset(), store.getConfirmOffset());
+        assertEquals(TimerMessageStore.PUT_OK, deliver(store));
+    }
+
     /** Without the second append, which acknowledges the first pop, the message would return after both invisible times. */
     @Test
     void aChangeOfTheInvisibleTimeCompletesDuringAPause() throws Exception {

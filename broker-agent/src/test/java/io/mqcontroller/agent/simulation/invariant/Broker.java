@@ -31,6 +31,12 @@ public interface Broker {
 
     int logSize();
 
+    /** Whether this master confirms neither writes nor changes, because former members may be electable. */
+    boolean withholds();
+
+    /** Up to where consumers can read this master's log. */
+    int readableEnd();
+
     /** Whether its log has this message there, or it is old enough to have been removed. */
     boolean holds(int offset, long message);
 

@@ -87,6 +87,10 @@ final class NamespaceHost implements AutoCloseable {
         run("nft", "add", "element", "inet", "cut", "services", "{ " + port + " }");
     }
 
+    void dropNewConnections(int port) {
+        run("nft", "add rule inet cut lossy tcp dport " + port + " tcp flags == syn drop");
+    }
+
     void drop(int percent) {
         run("nft", "add", "rule", "inet", "cut", "lossy", "numgen", "random", "mod", "100", "<", "" + percent, "drop");
     }

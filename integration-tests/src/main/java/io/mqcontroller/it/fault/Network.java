@@ -118,6 +118,11 @@ public final class Network implements AutoCloseable {
         hosts.get(at.name()).dropFromPort(port);
     }
 
+    /** Blocks this port of the host, but leaves its open connections, as a new rule in a stateful firewall does. */
+    public synchronized void blockNewConnections(int port, Host at) {
+        hosts.get(at.name()).dropNewConnections(port);
+    }
+
     /** So many of a hundred packets to this host are lost. */
     public synchronized void lose(int percent, Host to) {
         hosts.get(to.name()).drop(percent);

@@ -117,11 +117,16 @@ final class Campaign {
             return Incidents.run(cluster, plan.incidents());
         }
         try (HealthWatch health = new HealthWatch(
-                () -> cluster.mqctl("group", "list", "-o", "json").output())) {
+                () -> cluster.mqctl("group", "list", "-o", "json").output(),
+                plan.names(GroupPlan::losesNothing)::contains)) {
+            // A watch that never sees "ok" could find no violation.
+            check(
+                    "healthy groups are ok",
+                    () -> cluster.groups().get(0).await("the state is ok", 60, health::wasEverOk, ok -> ok));
             Incidents incidents = Incidents.run(cluster, plan.incidents());
             health.unreportedOutage(clients.application().orElseThrow().sends())
-                    .ifPresent(fromMs ->
-                            violations.add("all groups were ok while most sends failed for 10 s from " + fromMs));
+                    .ifPresent(fromMs -> violations.add(
+                            "the application's groups were ok while most sends failed for 10 s from " + fromMs));
             return incidents;
         }
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -26,12 +27,15 @@ final class HealthWatch implements AutoCloseable {
     /** Says whether all groups were ok at some moment between two times of the wall clock. */
     record Sample(long startMs, long endMs, boolean ok) {}
 
-    /** @param groupList runs {@code mqctl group list -o json} */
-    HealthWatch(Supplier<String> groupList) {
+    /**
+     * @param groupList runs {@code mqctl group list -o json}
+     * @param isUsed whether the application sends to the group with this name; a problem of another group excuses nothing
+     */
+    HealthWatch(Supplier<String> groupList, Predicate<String> isUsed) {
         thread.scheduleWithFixedDelay(
                 () -> {
                     long startMs = System.currentTimeMillis();
-                    boolean ok = areAllOk(groupList);
+                    boolean ok = areAllOk(groupList, isUsed);
                     samples.add(new Sample(startMs, System.currentTimeMillis(), ok));
                 },
                 0,
@@ -39,10 +43,16 @@ final class HealthWatch implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private static boolean areAllOk(Supplier<String> groupList) {
+    private static boolean areAllOk(Supplier<String> groupList, Predicate<String> isUsed) {
         try {
             return Json.parseObject(groupList.get()).get("groups") instanceof List<?> groups
-                    && groups.stream().allMatch(group -> "ok".equals(((Map<?, ?>) group).get("state")));
+                    && groups.stream()
+                            .map(group -> (Map<?, ?>) group)
+                            .filter(group -> isUsed.test(String.valueOf(group.get("group"))))
+                            .map(group -> String.valueOf(group.get("state")))
+                            .distinct()
+                            .toList()
+                            .equals(List.of("ok"));
         } catch (RuntimeException | AssertionError noLeader) {
             return false;
         }
@@ -77,6 +87,10 @@ final class HealthWatch implements AutoCloseable {
                                 .mapToInt(send -> send.isAcknowledged() ? -1 : 1)
                                 .sum()
                         > 0);
+    }
+
+    boolean wasEverOk() {
+        return samples.stream().anyMatch(Sample::ok);
     }
 
     /** Whether there are samples from this window, and all are ok. */

@@ -76,7 +76,8 @@ class PartialFaultCampaignIT {
             throws IOException {
         try (ReferenceApplication application =
                         site.cluster().startApplicationWithOwnTopicsOnly("shop", ShortTimers.CLIENTS);
-                HealthWatch health = new HealthWatch(() -> site.cluster().mqctl("group", "list", "-o", "json"))) {
+                HealthWatch health =
+                        new HealthWatch(() -> site.cluster().mqctl("group", "list", "-o", "json"), anyGroup -> true)) {
             EventRunner runner = new EventRunner(site.cluster(), application);
             Broker master = site.cluster().servers().master();
             assertTrue(health.wasOkIn(runner.run(ReferenceEvent.NO_FAULT)), "a healthy group is ok");

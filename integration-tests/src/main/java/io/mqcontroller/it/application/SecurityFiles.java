@@ -57,6 +57,7 @@ final class SecurityFiles {
                 .run(
                         "security",
                         "init",
+                        "--require-tls",
                         "-c",
                         controllers
                                 .writeConfiguration(controllers.nodes().get(0))
@@ -163,13 +164,14 @@ final class SecurityFiles {
     }
 
     String admin(String key) {
-        return value("operator-admin/tools.yml", key).replace("\"", "");
+        return value("operator-admin/tools.yml", key);
     }
 
     private String value(String file, String key) {
         return Objects.requireNonNull(
-                Folders.readProperties(directory.resolve(file)).get(key),
-                () -> "mqctl security init wrote no " + key + " into " + file);
+                        Folders.readProperties(directory.resolve(file)).get(key),
+                        () -> "mqctl security init wrote no " + key + " into " + file)
+                .replace("\"", "");
     }
 
     SSLSocketFactory operatorSockets() {

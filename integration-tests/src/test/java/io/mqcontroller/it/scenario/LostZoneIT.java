@@ -42,7 +42,7 @@ class LostZoneIT {
             application.awaitEachKind();
             // The application's sends wait for their timeouts, so they do not show when the group accepts writes.
             ApplicationClient probe = new ApplicationClient(
-                    network.hub().address(), cluster.admin("accessKey"), cluster.admin("secretKey"));
+                    network.hub().address(), cluster.admin("accessKey"), cluster.admin("secretKey"), cluster.sockets());
             servers.await(
                     "the probe has its topic",
                     30,

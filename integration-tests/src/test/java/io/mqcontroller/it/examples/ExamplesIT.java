@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 @Tag("exclusive")
 @Tag("network")
 class ExamplesIT {
-    private static final String KILL = "master killed";
     private static final int SPRING_RATE = Integer.getInteger("load.rate", 100);
     private static final int JAVA_RATE = 5;
     /** Longer than the send timeout, so that each send of an event has its result. */
@@ -145,7 +144,7 @@ class ExamplesIT {
         TestCluster servers = cluster.servers();
         watch("switchover", servers, examples, () -> cluster.mqctl("group", "switchover", servers.groupName()));
         servers.heal();
-        watch(KILL, servers, examples, () -> servers.master().process().kill());
+        watch("master killed", servers, examples, () -> servers.master().process().kill());
         servers.heal();
         Host machine = servers.master().host();
         boolean leads = servers.controllers().awaitLeader().host().equals(machine);
@@ -174,10 +173,7 @@ class ExamplesIT {
                                     failed.size(),
                                     headroom);
             Report.line(result);
-            // The client can miss the reset of its connection. The sends in flight then use up their whole timeout.
-            boolean missedReset = event.equals(KILL)
-                    && failed.stream().allMatch(send -> send.error().contains("call timeout"));
-            if (!failed.isEmpty() && !missedReset) {
+            if (!failed.isEmpty()) {
                 (headroom.isEnough() ? violations : withoutVerdict).add(result + "; the first: " + failed.get(0));
             }
         }

@@ -28,6 +28,7 @@ public final class GrpcCluster implements AutoCloseable {
     private final int routeRefreshSeconds;
     private final Map<Broker, String> endpoints = new HashMap<>();
     private final List<GrpcApplication> applications = new ArrayList<>();
+    private final int separateRemotingPort = Ports.free();
     private String separateEndpoint;
     private ManagedProcess separate;
     private int topics;
@@ -45,7 +46,7 @@ public final class GrpcCluster implements AutoCloseable {
         admin = new AdminSession(RELEASE, cluster.folder(), cluster.nameServer().address());
         for (Broker broker : cluster.brokers()) {
             broker.use(BrokerKind.WITH_INSTALLED_PROXY);
-            endpoints.put(broker, configureProxy(broker.home()));
+            endpoints.put(broker, configureProxy(broker.home(), Ports.free()));
         }
     }
 
@@ -57,7 +58,7 @@ public final class GrpcCluster implements AutoCloseable {
     public void start() {
         cluster.heal();
         Path home = cluster.folder().resolve("home-proxy");
-        separateEndpoint = configureProxy(home);
+        separateEndpoint = configureProxy(home, separateRemotingPort);
         List<String> command = ApacheCommand.of(
                 RELEASE,
                 home,
@@ -72,14 +73,14 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     /** Returns the endpoint. Proxies on one machine differ in their ports, which only {@code useEndpointPortFromRequest} preserves. */
-    private String configureProxy(Path home) {
+    private String configureProxy(Path home, int remotingPort) {
         int port = Ports.free();
         String json =
                 """
                 {"rocketMQClusterName": "%s", "grpcServerPort": %d, "remotingListenPort": %d, "localServeAddr": "127.0.0.1",
-                 "useEndpointPortFromRequest": true, "topicRouteServiceCacheRefreshSeconds": %d}
+                 "remotingAccessAddr": "127.0.0.1", "useEndpointPortFromRequest": true, "topicRouteServiceCacheRefreshSeconds": %d}
                 """
-                        .formatted(Broker.CLUSTER, port, Ports.free(), routeRefreshSeconds);
+                        .formatted(Broker.CLUSTER, port, remotingPort, routeRefreshSeconds);
         try {
             Files.writeString(Files.createDirectories(home.resolve("conf")).resolve("rmq-proxy.json"), json);
         } catch (IOException e) {
@@ -93,6 +94,11 @@ public final class GrpcCluster implements AutoCloseable {
             new RemotingClient(endpoint).close();
             return true;
         });
+    }
+
+    /** Where the separate proxy serves remoting clients, which take it for their name server. */
+    public String remotingEndpoint() {
+        return "127.0.0.1:" + separateRemotingPort;
     }
 
     public Broker slave() {

@@ -9,6 +9,7 @@ import io.mqcontroller.it.driver.read.ConsumeCommand;
 import io.mqcontroller.it.driver.read.PollCommand;
 import io.mqcontroller.it.driver.read.ReadCommand;
 import io.mqcontroller.it.driver.send.DirectCommand;
+import io.mqcontroller.it.driver.send.KindsCommand;
 import io.mqcontroller.it.driver.send.SendCommand;
 import java.util.Arrays;
 
@@ -22,6 +23,7 @@ import java.util.Arrays;
  * RECV time key queue offset group
  * DELIVERY start end consumer instance key group/queue
  * MESSAGE queue offset key
+ * RESULT round kind status|error
  * ROUTE master
  * END count
  * </pre>
@@ -30,7 +32,7 @@ public final class ClientDriver {
     private ClientDriver() {}
 
     /**
-     * First argument: {@code topic}, {@code send}, {@code crowd}, {@code direct},
+     * First argument: {@code topic}, {@code send}, {@code kinds}, {@code crowd}, {@code direct},
      * {@code consume}, {@code read}, {@code application}, {@code queue}, {@code admin}, {@code errands};
      * then its own.
      */
@@ -52,6 +54,7 @@ public final class ClientDriver {
         switch (args.length == 0 ? "" : args[0]) {
             case "topic" -> TopicCommand.run(rest);
             case "send" -> SendCommand.run(rest);
+            case "kinds" -> KindsCommand.run(rest);
             case "crowd" -> CrowdCommand.run(rest);
             case "poll" -> PollCommand.run(rest);
             case "direct" -> DirectCommand.run(rest);
@@ -63,7 +66,7 @@ public final class ClientDriver {
             case "errands" -> ErrandsCommand.run(ClientDriver::run);
             default ->
                 throw new IllegalArgumentException(
-                        "usage: topic|send|crowd|direct|consume|read|application|queue|admin|errands ...");
+                        "usage: topic|send|kinds|crowd|direct|consume|read|application|queue|admin|errands ...");
         }
     }
 }

@@ -12,15 +12,15 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Test;
 
-/** Prints the CPU time that it takes to count an acknowledged send. It runs only if it is named. */
+/** Prints the CPU time that it takes to count an acknowledged send. */
 @NullMarked
-class SendCountingCost {
+final class SendCountingCost {
     private static final int SENDS = 200_000;
 
-    @Test
-    void measure() {
+    private SendCountingCost() {}
+
+    public static void main(String[] args) {
         RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null);
         request.addExtField("b", "topic");
         RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);

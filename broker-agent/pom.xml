@@ -71,6 +71,8 @@
     </dependency>
     <!-- Apache's replication needs it. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.20.0</version><scope>test</scope></dependency>
+    <!-- Its epoch file needs it. -->
+    <dependency><groupId>commons-collections</groupId><artifactId>commons-collections</artifactId><version>3.2.2</version><scope>test</scope></dependency>
     <!-- Its files of logs need it. -->
     <dependency>
       <groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>32.1.3-jre</version>

@@ -7,10 +7,12 @@ mqcontroller_rocketmq_archive: ""
 mqcontroller_rocketmq_archive_checksum: ""
 
 # On the workstation. It gets secured, bin, prometheus and work. Back up secured, which has the CA and all secrets.
-mqcontroller_state_dir: "{{ inventory_dir }}"
+# By default it is .mqcontroller/NAME beside the inventory NAME.yml, or the inventory's directory if that has this cluster's secured.
+mqcontroller_state_dir: ""
 
 mqcontroller_cluster: DefaultCluster  # brokerClusterName
 mqcontroller_controller_group: group1  # controllerDLegerGroup
+# The tools in bin act as the first operator. The controllers reject an operator that is no longer listed.
 mqcontroller_operators: [admin]
 # A run renews the certificates that expire within 30 days.
 mqcontroller_certificate_days: 825
@@ -34,8 +36,10 @@ mqcontroller_broker_java_opts: -Xms4g -Xmx4g
 mqcontroller_controller_dir: /var/lib/mqcontroller
 mqcontroller_broker_dir: /var/lib/rocketmq
 
-# Installed on a machine that lacks java or unzip.
-mqcontroller_packages: [default-jre-headless, unzip]
+# Your own Java, 17 or later. By default the services use such a Java on the PATH, or else in /usr/lib/jvm.
+mqcontroller_java_home: ""
+# Installed on a machine that has none. By default the Java package of Debian, Ubuntu, the RHEL family or openEuler.
+mqcontroller_packages: []
 
 # For the brokers' machines. RocketMQ maps every file of its store into memory.
 mqcontroller_kernel_settings:
@@ -49,10 +53,15 @@ mqcontroller_allow_downtime: false
 mqcontroller_wait_minutes: 10
 # Further options of "mqctl group add", such as [--ordered=TOPIC].
 mqcontroller_group_add_options: []
+# Further options of "mqctl roll", such as [--no-balance, --settle=1m].
+mqcontroller_roll_options: []
+# A snapshot from which the controllers are restored, absolute or relative to the inventory. Give it with -e; see docs/maintenance.md.
+mqcontroller_restore: ""
 
 # These variables describe one machine, and have no default here:
-#   mqcontroller_address    its address for the other machines and for clients; by default ansible_host, or else its name
-#   mqcontroller_zone       its rack or data center; optional
-#   mqcontroller_id         required for a controller: an id that the cluster has never used for another one
-#   mqcontroller_replaces   for a new controller: the id of the one that it replaces
-#   mqcontroller_group      required for a broker: its brokerName
+#   mqcontroller_address          its address for the other machines and for clients; by default ansible_host, or else its name
+#   mqcontroller_zone             its rack or data center; optional
+#   mqcontroller_id               required for a controller: an id that the cluster has never used for another one
+#   mqcontroller_replaces         for a new controller: the id of the one that it replaces
+#   mqcontroller_group            required for a broker: its brokerName
+#   mqcontroller_replaces_broker  for a new broker: the address of the lost machine whose replica it replaces

@@ -1,52 +1,48 @@
 ---
-# The release that holds this role provides mqctl, the units and the recommended settings, whichever release the machines run.
-mqcontroller_home: "{{ (role_path ~ '/../../../..') | realpath }}"
-mqcontroller_work: "{{ mqcontroller_state_dir }}/work"
-mqcontroller_secured: "{{ mqcontroller_state_dir }}/secured"
-mqcontroller_mqctl: "{{ mqcontroller_state_dir }}/bin/mqctl"
-mqcontroller_mqadmin: "{{ mqcontroller_state_dir }}/bin/mqadmin"
-mqcontroller_wait: --wait={{ mqcontroller_wait_minutes }}m
-mqcontroller_retries: "{{ mqcontroller_wait_minutes | int * 12 }}"
-mqcontroller_etc: /etc/mqcontroller
-mqcontroller_releases: /opt/mqcontroller-releases
+# What the inventory says about one machine. module_utils/mqcontroller/inventory.py reads it.
+mqcontroller_variables:
+  name: "{{ inventory_hostname }}"
+  lists: "{{ group_names }}"
+  address: "{{ mqcontroller_address | default(ansible_host) }}"
+  zone: "{{ mqcontroller_zone | default('') }}"
+  id: "{{ mqcontroller_id | default('') }}"
+  replaces: "{{ mqcontroller_replaces | default('') }}"
+  group: "{{ mqcontroller_group | default('') }}"
+  replaces_broker: "{{ mqcontroller_replaces_broker | default('') }}"
+  inventory: "{{ inventory_file }}"
+  inventory_sources: "{{ ansible_inventory_sources }}"
+  # The release that holds this role provides mqctl, the units and the recommended settings, whichever release the machines run.
+  home: "{{ (role_path ~ '/../../../..') | realpath }}"
+  archive: "{{ mqcontroller_archive }}"
+  archive_checksum: "{{ mqcontroller_archive_checksum }}"
+  rocketmq_archive: "{{ mqcontroller_rocketmq_archive }}"
+  rocketmq_archive_checksum: "{{ mqcontroller_rocketmq_archive_checksum }}"
+  state_dir: "{{ mqcontroller_state_dir }}"
+  cluster: "{{ mqcontroller_cluster }}"
+  controller_group: "{{ mqcontroller_controller_group }}"
+  operators: "{{ mqcontroller_operators }}"
+  certificate_days: "{{ mqcontroller_certificate_days }}"
+  require_tls: "{{ mqcontroller_require_tls | bool }}"
+  fail_unconfirmed_sends: "{{ mqcontroller_fail_unconfirmed_sends | bool }}"
+  controller_settings: "{{ mqcontroller_controller_settings }}"
+  namesrv_settings: "{{ mqcontroller_namesrv_settings }}"
+  broker_settings: "{{ mqcontroller_broker_settings }}"
+  controller_java_opts: "{{ mqcontroller_controller_java_opts }}"
+  namesrv_java_opts: "{{ mqcontroller_namesrv_java_opts }}"
+  broker_java_opts: "{{ mqcontroller_broker_java_opts }}"
+  controller_dir: "{{ mqcontroller_controller_dir }}"
+  broker_dir: "{{ mqcontroller_broker_dir }}"
+  java_home: "{{ mqcontroller_java_home }}"
+  packages: "{{ mqcontroller_packages }}"
+  kernel_settings: "{{ mqcontroller_kernel_settings }}"
+  allow_downtime: "{{ mqcontroller_allow_downtime | bool }}"
+  wait_minutes: "{{ mqcontroller_wait_minutes }}"
+  group_add_options: "{{ mqcontroller_group_add_options }}"
+  roll_options: "{{ mqcontroller_roll_options }}"
+  restore: "{{ mqcontroller_restore }}"
 
-mqcontroller_controllers: "{{ groups.controllers | map('extract', hostvars, 'mqcontroller_machine') | list }}"
-mqcontroller_brokers: "{{ groups.brokers | map('extract', hostvars, 'mqcontroller_machine') | list }}"
-mqcontroller_groups: "{{ mqcontroller_brokers | map(attribute='group') | unique | list }}"
-mqcontroller_controller_addresses: "{{ mqcontroller_controllers | map(attribute='address') | map('regex_replace', '$', ':9877') | list }}"
-mqcontroller_namesrv_addresses: >-
-  {{ groups.nameservers | map('extract', hostvars, ['mqcontroller_machine', 'address']) | map('regex_replace', '$', ':9876') | join(';') }}
+# Settings may hold secrets. The modules get them as one encoded word, which Ansible hides without hiding the modules' messages.
+mqcontroller_inventory: "{{ ansible_play_hosts_all | map('extract', hostvars, 'mqcontroller_described') | list }}"
+mqcontroller_inspections: "{{ ansible_play_hosts_all | map('extract', hostvars, 'mqcontroller_inspected') | list }}"
 
-# A service runs from the directories of its releases, so that a new release changes nothing under a running process.
-mqcontroller_own_release: "{{ mqcontroller_releases }}/mqcontroller-{{ mqcontroller_archives.results[0].stat.checksum[:12] }}"
-mqcontroller_rocketmq_release: "{{ mqcontroller_releases }}/rocketmq-{{ mqcontroller_archives.results[1].stat.checksum[:12] }}"
-
-mqcontroller_services:
-  controller:
-    unit: mqcontroller
-    holder: controller-{{ mqcontroller_machine.id }}
-    private: [users]
-    generated: []
-    other_units: [mqcontroller-backup.service, mqcontroller-backup.timer]
-    directory: "{{ mqcontroller_controller_dir }}"
-    java_opts: "{{ mqcontroller_controller_java_opts }}"
-  namesrv:
-    unit: mqnamesrv
-    holder: namesrv
-    private: []
-    generated: [namesrv.env]
-    other_units: []
-    directory: /var/lib/mqnamesrv
-    java_opts: -Duser.home=/var/lib/mqnamesrv {{ mqcontroller_namesrv_java_opts }}
-  broker:
-    unit: mqbroker
-    holder: group-{{ (mqcontroller_cluster ~ '-' ~ mqcontroller_machine.group) | regex_replace('[^A-Za-z0-9._-]', '-') }}
-    private: []
-    generated: [broker.env]
-    other_units: []
-    directory: "{{ mqcontroller_broker_dir }}"
-    java_opts: -Duser.home={{ mqcontroller_broker_dir }} {{ mqcontroller_broker_java_opts }}
-mqcontroller_service: "{{ mqcontroller_services[mqcontroller_kind] }}"
-
-# Holds the digest of the files with which the service was last started.
-mqcontroller_stamp: "{{ mqcontroller_etc }}/{{ mqcontroller_kind }}.started"
+mqcontroller_own_plan: "{{ mqcontroller_plan.machines[inventory_hostname] }}"

@@ -18,7 +18,12 @@ class ManualCoverageTest {
         ProcedureChains chains = new ProcedureChains(manual, dryRun);
         chains.upgradeAndMaintain();
         chains.rollBackAndMigrate();
-        new Playbook(manual).install(Checkout.root());
+        Playbook playbook = new Playbook(manual);
+        playbook.install(Checkout.root());
+        playbook.upgrade();
+        playbook.replaceThirdMachine("");
+        playbook.removeOperator();
+        playbook.restore();
         // A recovery from an operator's error. MessageLossIT runs both commands.
         Procedure emptyMaster = manual.open("upgrade.md#if-the-commit-logs-are-not-aligned");
         emptyMaster.exempt("--unclean");

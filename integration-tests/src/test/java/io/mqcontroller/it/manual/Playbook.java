@@ -2,6 +2,7 @@ package io.mqcontroller.it.manual;
 
 import static io.mqcontroller.it.manual.Site.CONTROLLERS;
 import static io.mqcontroller.it.manual.Site.WORKSTATION;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.controller.ControllerCluster;
@@ -10,12 +11,15 @@ import io.mqcontroller.it.process.Checkout;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Follows "Install with Ansible" of docs/install.md, with the sample inventory. */
+/** Follows the playbook's procedures in docs/install.md and docs/maintenance.md, with the sample inventory. */
 @NullMarked
 final class Playbook {
+
+    static final String STATE = ".mqcontroller/inventory";
 
     private static final String VARIABLES = "group_vars/all.yml";
 
@@ -23,6 +27,7 @@ final class Playbook {
     private final Site site;
     private final Map<String, String> variables = new TreeMap<>();
     private final Map<String, String> brokerKeys = new TreeMap<>(ShortTimers.TRANSACTIONS);
+    private final Map<String, String> controllerKeys = new TreeMap<>(ControllerCluster.LONG_TIMEOUTS);
     private String command = "";
 
     Playbook(Manual manual) {
@@ -30,13 +35,13 @@ final class Playbook {
         site = manual.site();
     }
 
-    /** Installs the archive of a built checkout on three empty machines. */
+    /** Installs the archive of a built checkout on three empty machines, with its own playbook. */
     void install(Path checkout) {
         CONTROLLERS.forEach(machine -> site.run(machine, "true"));
         Procedure steps = manual.open("install.md#install-with-ansible");
         // The machines have no network. Their root has the packages, and the build provides RocketMQ's jars.
         steps.exempt("apt install");
-        new Installation(manual).provideArchive(WORKSTATION, Checkout.root());
+        new Installation(manual).provideArchive(WORKSTATION, checkout);
         steps.next("inventory.yml").run();
         site.run(
                 WORKSTATION,
@@ -49,17 +54,68 @@ final class Playbook {
         set("mqcontroller_rocketmq_archive", "rocketmq.tar");
         set("mqcontroller_controller_dir", "/data/controller");
         set("mqcontroller_broker_java_opts", "-Xms400m -Xmx400m");
-        set("mqcontroller_controller_settings", yaml(ControllerCluster.LONG_TIMEOUTS));
+        set("mqcontroller_operators", "[admin, bob]");
+        set("mqcontroller_roll_options", "[--settle=10s]");
         set("mqcontroller_certificate_days", "20");
         set("mqcontroller_group_add_options", "[--settle=5s]");
         command = steps.next("ansible-playbook").text();
         run();
         String path = steps.next("PATH").text();
+        if (!checkout.equals(Checkout.root())) {
+            // 0.5.0 keeps its state beside the inventory.
+            path = path.replace("/" + STATE, "");
+        }
         // Each command of a test runs in a new shell.
         site.run(WORKSTATION, path + "; ln -sf \"$(which mqctl)\" \"$(which mqadmin)\" /usr/local/bin/");
     }
 
-    void use(Path checkout) {
+    void upgrade() {
+        manual.open("maintenance.md#upgrade-with-the-playbook")
+                .with("ARCHIVE", "'" + Checkout.root() + "'/archive/target/mqcontroller-*.tar.gz")
+                .next("tar")
+                .run();
+        use(Checkout.root());
+        run();
+    }
+
+    void replaceThirdMachine(String spare) {
+        manual.open("maintenance.md#replace-a-lost-machine");
+        site.run(
+                WORKSTATION,
+                "sed -i 's/10.0.0.3:/%s:/; s/id: n2/id: n3, mqcontroller_replaces: n2, mqcontroller_replaces_broker: 10.0.0.3/' inventory.yml"
+                        .formatted(spare));
+        run();
+    }
+
+    /** Removes bob, and changes the password that he knows. It takes effect with the next run. */
+    void removeOperator() {
+        set("mqcontroller_operators", "[admin]");
+        String password = site.run(WORKSTATION, "cut -s -d'\"' -f2 " + STATE + "/secured/operator-bob/tools.yml");
+        manual.open("maintenance.md#remove-an-operator-with-the-playbook")
+                .with("STATE", STATE)
+                .with("OLD", password.strip())
+                .with("NEW", "anotherLongRandomText")
+                .next("updateUser")
+                .shows("success");
+    }
+
+    /** Restores the stopped controllers from saved.snapshot. Afterwards only the machines have the token, as after a restore by hand. */
+    void restore() {
+        controllerKeys.put("controllerClusterToken", "restored");
+        writeVariables();
+        manual.open("maintenance.md#restore-with-the-playbook")
+                .with("FILE", "saved.snapshot")
+                .next("mqcontroller_restore")
+                .shows("PLAY RECAP");
+        controllerKeys.remove("controllerClusterToken");
+    }
+
+    void assertRunChangesNothing() {
+        String output = run();
+        assertFalse(Pattern.compile("changed=[1-9]").matcher(output).find(), output);
+    }
+
+    private void use(Path checkout) {
         String archive = site.run(WORKSTATION, "ls '" + checkout + "'/archive/target/mqcontroller-*.tar.gz");
         set("mqcontroller_archive", archive.strip());
     }
@@ -72,14 +128,41 @@ final class Playbook {
         brokerKeys.put(key, value);
     }
 
+    void setControllerKey(String key, String value) {
+        controllerKeys.put(key, value);
+    }
+
     /** Returns the output. The workstation yields to the servers, with which it shares the processors. */
-    String run() {
+    String run(String... options) {
+        writeVariables();
+        return site.run(WORKSTATION, "nice " + command + " " + String.join(" ", options), "PLAY RECAP");
+    }
+
+    void fails(String options, String expected) {
+        writeVariables();
+        site.run(WORKSTATION, "! nice " + command + " " + options, expected);
+    }
+
+    /** Presses Ctrl-C as soon as a shell command succeeds. The run's output is in run.log. */
+    void interruptWhen(String condition) {
+        writeVariables();
+        site.run(
+                WORKSTATION,
+                """
+                set -m; : > run.log; PYTHONUNBUFFERED=1 nice env --default-signal=INT %s > run.log 2>&1 &
+                until %s; do kill -0 $! || { cat run.log; exit 1; }; sleep 0.5; done
+                kill -INT -- -$!; ! wait $!
+                """
+                        .formatted(command, condition));
+    }
+
+    private void writeVariables() {
+        set("mqcontroller_controller_settings", yaml(controllerKeys));
         set("mqcontroller_broker_settings", yaml(brokerKeys));
         String text = variables.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining("\n"));
         site.run(WORKSTATION, "install -D /dev/stdin " + VARIABLES + " << 'END'\n" + text + "\nEND");
-        return site.run(WORKSTATION, "nice " + command, "PLAY RECAP");
     }
 
     private static String yaml(Map<String, String> keys) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Installs the previous release with the playbook, and takes it through faults, an upgrade and growth, under the reference application. */
+/** Installs the previous release with its own playbook, and takes it through faults, an upgrade and growth, under the reference application. */
 @NullMarked
 @Tag("network")
 @Tag("exclusive")
@@ -57,8 +57,6 @@ class PlaybookIT {
     @Test
     void nothingIsLost() throws IOException {
         playbook.install(Checkout.root().resolve("target/previous-release"));
-        String again = playbook.run();
-        assertFalse(Pattern.compile("changed=[1-9]").matcher(again).find(), again);
         Installation installation = new Installation(manual);
         installation.sendAndConsume();
         installation.createUser(application);
@@ -88,17 +86,17 @@ class PlaybookIT {
 
     /** Changes the release, a setting and all certificates. */
     private void upgrade() {
-        playbook.use(Checkout.root());
         playbook.setBrokerKey("enablePropertyFilter", "true");
         playbook.set("mqcontroller_certificate_days", "825");
-        playbook.run();
+        playbook.upgrade();
+        playbook.assertRunChangesNothing();
 
         site.run(WORKSTATION, "mqctl features -o plain", "lifecycles");
         site.await(
                 WORKSTATION,
                 "mqadmin getBrokerConfig -c DefaultCluster | grep -c 'enablePropertyFilter *= *true'",
                 "^3$");
-        String report = site.run(WORKSTATION, "mqctl doctor --all | grep certificates || test $? = 1");
+        String report = site.await(WORKSTATION, "mqctl doctor --all", "certificates");
         int nextYear = Year.now(ZoneOffset.UTC).getValue() + 1;
         assertEquals(
                 10,
@@ -135,7 +133,7 @@ class PlaybookIT {
                         .formatted(SPARE));
         String output = playbook.run();
 
-        assertFalse(output.contains("Drain the machine]"), output);
+        assertFalse(output.contains("Restart the broker]"), output);
         assertEquals(
                 "n0 n1 n3",
                 site.run(WORKSTATION, "mqctl node list -o plain | grep -P '\\tvoter\\t' | cut -f1 | sort | xargs")
@@ -173,12 +171,7 @@ class PlaybookIT {
         assertTrue(commands.size() > 15, commands::toString);
         for (String command : commands) {
             String filled = command.replace("GROUP", Site.GROUP).replace("HOST", CONTROLLERS.get(0));
-            // The doctor also judges the disks of the machine that runs the test, and the controllers differ in their
-            // paths.
-            site.await(
-                    WORKSTATION,
-                    filled + (command.matches(".*(doctor|diff).*") ? " || test $? = 1" : " && echo"),
-                    "\\S");
+            site.await(WORKSTATION, filled + " && echo", "\\S");
         }
     }
 }

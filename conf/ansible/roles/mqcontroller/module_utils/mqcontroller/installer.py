@@ -1,0 +1,183 @@
+"""Compares a machine with its plan, and applies the plan. Each step reads the machine again, so that any step can be repeated."""
+import glob
+import os
+import shutil
+import tempfile
+import time
+from pathlib import Path
+
+from .inspection import has_store
+from .inventory import ETC, RELEASES, TOKEN
+from .process import Process
+from .system import Failure, attempt, digest, parse_settings, read, remove, run, unpack, wait, write
+
+SNAPSHOT = '/opt/.mqcontroller.snapshot'
+
+
+def upload_of(release):
+    return f'/opt/.{os.path.basename(release)}.archive'
+
+
+def differs(file):
+    path = Path(file['path'])
+    try:
+        found = (digest(read(path)), path.stat().st_mode & 0o777, path.owner(), path.group())
+    except (FileNotFoundError, KeyError):
+        return True
+    return found != (file['digest'], file['mode'], file['owner'], file['group'])
+
+
+class Installer:
+    def __init__(self, machine, plan, contents):
+        self.machine = machine
+        self.plan = plan
+        self.contents = contents
+
+    def compare(self):
+        missing = self._missing_releases()
+        uploads = {archive: upload_of(release) for release, archive in missing.items()}
+        changes = [f'install {name}' for name in self.plan['packages'] + list(missing)]
+        changes += [f'link {link}' for link in self._wrong_links()]
+        changes += [f'write {file["path"]}' for file in self.plan['files'] if differs(file)]
+        for kind, service in self.machine.services.items():
+            process = Process(service)
+            if self._restores(service):
+                uploads[self.plan['snapshot']] = SNAPSHOT
+                changes.append(f'restore the store of {service.unit}')
+            if not process.runs(self.plan['digests'][kind]) or kind in self.plan['interrupted']:
+                changes.append(f'{"restart" if process.running else "start"} {service.unit}')
+        return {'changes': changes, 'uploads': uploads}
+
+    def prepare(self):
+        """Installs what no running process uses."""
+        missing, links = self._missing_releases(), self._wrong_links()
+        for release in missing:
+            unpack(upload_of(release), release)
+            remove(upload_of(release))
+        broker = self.machine.services.get('broker')
+        if broker and not Process(broker).runs(self.plan['digests']['broker']):
+            with tempfile.TemporaryDirectory() as directory:
+                write(f'{directory}/broker.conf', self.contents[broker.conf], 0o600)
+                self._run('mqbroker', '--check', '-c', f'{directory}/broker.conf')
+        for link, target in links.items():
+            remove(link)
+            os.symlink(target, link)
+        written = self._write(lambda file: not file['kind'])
+        if broker and written:
+            # systemd skips this unit in a container.
+            run('systemctl', 'restart', 'systemd-sysctl')
+        # Restored controllers elect among the replicas that they hear first. A broker opens no port until then.
+        if broker and self.plan['snapshot'] and not Process(broker).may_serve():
+            self._launch(broker)
+        return {'changed': bool(missing or links or written)}
+
+    def start(self, service):
+        """Starts a service that serves no client. One that does, with other files than the plan's, is reported as outdated."""
+        process = Process(service)
+        outdated = service.kind in self.plan['interrupted']
+        if process.runs(self.plan['digests'][service.kind]):
+            changed = self._write(lambda file: file['kind'] == service.kind)
+            self._await_port(service)
+        elif process.may_serve():
+            changed = self._write(lambda file: file['kind'] == service.kind and file['live'])
+            outdated = True
+        else:
+            changed = self.restart(service)['changed']
+        for unit in [service.unit] + (['mqcontroller-backup.timer'] if service.kind == 'controller' else []):
+            if any(attempt('systemctl', question, unit).returncode for question in ('is-enabled', 'is-active')):
+                run('systemctl', 'enable', '--now', unit)
+                changed = True
+        return {'changed': changed, 'outdated': [self.machine.name] if outdated else []}
+
+    def restart(self, service):
+        self._launch(service)
+        self._await_port(service)
+        return {'changed': True}
+
+    def verify(self):
+        self.plan['interrupted'] = []
+        changes = self.compare()['changes']
+        if changes:
+            raise Failure(f'The machine still differs from the inventory; it needs: {", ".join(changes)}.',
+                          'Check its journal, and whether another override of the unit sets ExecStart. Then repeat the run.')
+        return {}
+
+    def _missing_releases(self):
+        return {release: archive for release, archive in self.plan['archives'].items() if not os.path.isdir(release)}
+
+    def _wrong_links(self):
+        """The manual and the backup use these paths. Another installation of RocketMQ keeps its path."""
+        def is_free(link):
+            return link == '/opt/mqcontroller' or not os.path.lexists(link) or os.path.islink(link) and RELEASES in os.readlink(link)
+
+        links = {f'/opt/{name}': release for name, release in self.plan['releases'].items()}
+        return {link: target for link, target in links.items() if is_free(link) and os.path.realpath(link) != os.path.realpath(target)}
+
+    def _run(self, program, *arguments):
+        releases = self.plan['releases']
+        run(f'{releases["mqcontroller"]}/bin/{program}', *arguments,
+            JAVA_HOME=self.plan['java_home'], ROCKETMQ_HOME=releases.get('rocketmq', ''), MQCTL_CACHE='none')
+
+    def _write(self, selected):
+        files = [file for file in self.plan['files'] if selected(file) and differs(file)]
+        for file in files:
+            write(file['path'], self.contents[file['path']], file['mode'], file['owner'], file['group'])
+        if any('/systemd/' in file['path'] for file in files):
+            run('systemctl', 'daemon-reload')
+        return bool(files)
+
+    def _restores(self, service):
+        if service.kind != 'controller' or not self.plan['snapshot']:
+            return False
+        return (parse_settings(read(service.conf)).get(TOKEN) != str(service.settings[TOKEN])
+                or not os.path.isdir(service.settings['controllerStorePath'] + '/raft'))
+
+    def _launch(self, service):
+        if attempt('id', service.user).returncode:
+            group = ['--user-group'] if attempt('getent', 'group', service.user).returncode else ['--gid', service.user]
+            run('useradd', '--system', *group, '--no-create-home', '--shell', '/usr/sbin/nologin', service.user,
+                PATH=os.environ['PATH'] + ':/usr/sbin')
+        for directory, mode in ((f'{ETC}/{service.holder}', 0o700), (service.directory, 0o755)):
+            os.makedirs(directory, mode, exist_ok=True)
+            shutil.chown(directory, service.user, service.user)
+        os.chmod(ETC, 0o755)
+        # The playbook of 0.5.0 would trust this record of its last start.
+        remove(f'{ETC}/{service.kind}.started')
+        restores = self._restores(service)
+        if restores:
+            attempt('systemctl', 'stop', service.unit)
+            set_aside(service.settings['controllerStorePath'])
+        self._write(lambda file: file['kind'] == service.kind)
+        if restores:
+            self._run('mqctl', 'snapshot', 'restore', SNAPSHOT, '-c', service.conf)
+            remove(SNAPSHOT)
+        # An interrupted run may have written the unit without loading it.
+        run('systemctl', 'daemon-reload')
+        attempt('systemctl', 'reset-failed', service.unit)
+        if attempt('systemctl', 'restart', service.unit).returncode:
+            raise failed_start(service)
+
+    def _await_port(self, service):
+        first = Process(service).pid
+
+        def obstacles():
+            process = Process(service)
+            if not process.running or process.pid != first:
+                raise failed_start(service)
+            if service.port not in process.ports():
+                yield f'{service.unit} does not listen on port {service.port}. See "journalctl -u {service.unit}".'
+
+        wait(obstacles, self.machine.wait_seconds, interval=1)
+
+
+def set_aside(store):
+    if has_store(store):
+        aside = tempfile.mkdtemp(prefix=time.strftime('set-aside-%Y%m%d-'), dir=store)
+        for path in glob.glob(f'{glob.escape(store)}/raft*'):
+            shutil.move(path, aside)
+
+
+def failed_start(service):
+    journal = attempt('journalctl', '--unit', service.unit, '--lines=15', '--output=cat').stdout
+    return Failure(f'{service.unit} does not start on {service.machine.name}. Correct or revert the change, and repeat the run.'
+                   ' Its journal ends with:', *journal.splitlines())

@@ -1,0 +1,115 @@
+"""Describes the machines and services that the inventory asks for."""
+import re
+from pathlib import Path
+
+from .system import Failure
+
+ETC = '/etc/mqcontroller'
+UNITS = '/etc/systemd/system'
+RELEASES = '/opt/mqcontroller-releases'
+HEADER = '# Written by Ansible'
+TOKEN = 'controllerClusterToken'
+
+# The inventory's list for each kind of service.
+LISTS = {'controller': 'controllers', 'namesrv': 'nameservers', 'broker': 'brokers'}
+STORE_KEYS = {'controller': ['controllerStorePath'], 'namesrv': [], 'broker': ['storePathRootDir', 'storePathCommitLog']}
+
+
+class Machine:
+    """Has the entries of mqcontroller_variables as attributes. On the workstation, "found" is the result of its inspection."""
+
+    def __init__(self, variables, found=None):
+        vars(self).update(variables)
+        for name in ('id', 'replaces', 'group', 'zone'):
+            setattr(self, name, '' if variables[name] is None else str(variables[name]))
+        self.found = found or {}
+        if isinstance(self.packages, str):
+            self.packages = self.packages.split(',')
+        for name, value in variables.items():
+            if name.endswith('_settings') and not isinstance(value, dict):
+                raise Failure(f'mqcontroller_{name} must have the form {{key: value}}.')
+            if name.endswith(('_options', 'operators')) and not isinstance(value, list):
+                raise Failure(f'mqcontroller_{name} must have the form [first, second].')
+        try:
+            self.wait_seconds = float(self.wait_minutes) * 60
+            self.services = {kind: Service(self, kind) for kind, name in LISTS.items() if name in self.lists}
+        except ValueError as error:
+            raise Failure(f'mqcontroller_wait_minutes and the ports in the settings must be numbers: {error}') from error
+
+
+class Service:
+    """Describes one service. "settings" are the wanted ones, and "installed" some of those in its file on the machine."""
+
+    def __init__(self, machine, kind):
+        self.machine = machine
+        self.kind = kind
+        self.unit = self.user = f'mq{kind}'
+        self.conf = f'{ETC}/{kind}.conf'
+        self.override = f'{UNITS}/{self.unit}.service.d/ansible.conf'
+        self.found = machine.found.get('services', {}).get(kind, {})
+        self.installed = self.found.get('settings', {})
+        if kind == 'controller':
+            self.holder = f'controller-{machine.id}'
+            self.directory = machine.controller_dir
+            self.identity = {'controllerDLegerGroup': machine.controller_group, 'controllerDLegerSelfId': machine.id}
+            own = {'controllerStorePath': self.directory}
+        elif kind == 'namesrv':
+            self.holder = 'namesrv'
+            self.directory = '/var/lib/mqnamesrv'
+            self.identity = {}
+            own = {'listenPort': 9876}
+        else:
+            self.holder = re.sub('[^A-Za-z0-9._-]', '-', f'group-{machine.cluster}-{machine.group}')
+            self.directory = machine.broker_dir
+            self.identity = {'brokerClusterName': machine.cluster, 'brokerName': machine.group}
+            own = {'storePathRootDir': f'{self.directory}/store', 'brokerIP1': machine.address, 'brokerIP2': machine.address}
+            if machine.zone:
+                own['brokerZone'] = machine.zone
+        self.settings = {**own, **getattr(machine, f'{kind}_settings')}
+        self.host = self.settings.get('brokerIP1', machine.address)
+        self.port = self.ports(self.settings)[0]
+        self.endpoint = f'{self.host}:{self.port}'
+
+    def ports(self, settings):
+        """Lists the ports that these settings open, the clients' first."""
+        if self.kind == 'controller':
+            return [9877, int(settings.get('httpListenPort', 9880))]
+        if self.kind == 'namesrv':
+            return [int(settings.get('listenPort', 9876))]
+        port = int(settings.get('listenPort', 10911))
+        return [port, port - 2, int(settings.get('haListenPort', port + 1))]
+
+
+class Inventory:
+    """Holds all machines, sorted so that their order in the inventory changes nothing."""
+
+    def __init__(self, machines):
+        self.machines = sorted(machines, key=lambda machine: machine.address)
+        self.controllers = sorted(self.services('controller'), key=lambda service: service.machine.id)
+        self.name_servers = self.services('namesrv')
+        self.brokers = self.services('broker')
+        self.groups = sorted({broker.machine.group for broker in self.brokers})
+        self.namesrv_addr = ';'.join(server.endpoint for server in self.name_servers)
+        # The machine from which the variables of the whole cluster are read.
+        self.common = self.controllers[0].machine if self.controllers else self.machines[0]
+        self.file = Path(self.common.inventory)
+        self.home = Path(self.common.home)
+
+    def services(self, kind):
+        return [machine.services[kind] for machine in self.machines if kind in machine.services]
+
+    def replicas(self, group):
+        return [broker for broker in self.brokers if broker.machine.group == group]
+
+    def http_endpoints(self):
+        return [f'{service.host}:{service.ports(service.settings)[1]}' for service in self.controllers]
+
+    def path(self, name):
+        return self.file.parent / Path(name).expanduser()
+
+    def installed_tokens(self):
+        return {service.installed.get(TOKEN, '') for service in self.controllers if service.installed and service.found['has_store']}
+
+    def token(self):
+        """A restore by hand sets the token only on the machines, whose stores need it from then on."""
+        return str(self.common.controller_settings.get(TOKEN, max(self.installed_tokens(), default='')))

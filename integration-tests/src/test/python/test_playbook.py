@@ -1,0 +1,144 @@
+"""Tests the playbook's decisions without machines: python3 -m unittest discover integration-tests/src/test/python"""
+import os
+import sys
+import tempfile
+import unittest
+import zipfile
+from pathlib import Path
+from types import SimpleNamespace
+from unittest import mock
+
+HOME = Path(__file__).resolve().parents[4]
+sys.path.insert(0, str(HOME / 'conf/ansible/roles/mqcontroller/module_utils'))
+
+from mqcontroller import checks, inspection, plan
+from mqcontroller.inventory import Inventory, Machine
+from mqcontroller.state import State
+from mqcontroller.system import Failure, attempt, fingerprints, unpack, write
+
+
+class PlaybookTest(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.desk = Path(directory.name)
+
+    def inventory(self, numbers=(1, 2, 3), file='prod.yml', found=None, **variables):
+        return Inventory([Machine({
+            'name': f'h{number}', 'address': f'h{number}', 'id': f'n{number}', 'group': 'a', 'zone': '', 'replaces': '',
+            'lists': ['controllers', 'nameservers', 'brokers'], 'inventory': self.desk / file, 'inventory_sources': [], 'home': HOME,
+            'archive': 'a.tar', 'archive_checksum': '', 'rocketmq_archive': 'r.zip', 'rocketmq_archive_checksum': '',
+            'packages': [], 'state_dir': '', 'cluster': 'C', 'controller_group': 'g', 'operators': ['admin'], 'wait_minutes': 1, 'restore': '',
+            'controller_dir': f'{self.desk}/controller', 'broker_dir': f'{self.desk}/broker', 'fail_unconfirmed_sends': False,
+            **{f'{kind}_settings': {} for kind in ('controller', 'namesrv', 'broker', 'kernel')},
+            **{f'{kind}_java_opts': '' for kind in ('controller', 'namesrv', 'broker')},
+            **variables}, {'java_home': '', **(found or {})}) for number in numbers])
+
+    def write_state_of_first_release(self):
+        """Returns what the inspection of its machines finds."""
+        holder = self.desk / 'secured/controller-n1'
+        write(holder / 'controller.conf', 'controllerDLegerPeers=n1-h1:9877;n2-h2:9877\n')
+        write(holder / 'ca.pem', '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n')
+        return {'authorities': {'ca.pem': fingerprints(holder / 'ca.pem')}}
+
+    def render(self, inventory):
+        with mock.patch.object(plan.Renderer, '_generated', return_value=''):
+            return plan.Renderer(inventory, inventory.machines[0], self.desk, {'mqcontroller': '/m', 'rocketmq': '/r'})
+
+    def assert_reports(self, text, problems):
+        self.assertIn(text, '\n'.join(problems))
+
+    def test_an_existing_state_directory_serves_only_its_own_cluster(self):
+        found = self.write_state_of_first_release()
+        self.assertEqual(self.desk, State.find(self.inventory()).directory)
+        self.assertEqual(self.desk / '.mqcontroller/staging', State.find(self.inventory([7], 'staging.yml')).directory)
+        State.find(self.inventory()).record_owner()
+        self.assertEqual(self.desk, State.find(self.inventory([7], found=found)).directory)
+        self.assertNotEqual(self.desk, State.find(self.inventory([1, 7], 'staging.yml', found)).directory)
+        staging = self.inventory([7], 'staging.yml', found, state_dir=str(self.desk))
+        self.assert_reports('belongs to the cluster "prod"', checks.workstation_problems(staging, State.find(staging)))
+
+    def test_only_a_visible_state_directory_collides_with_the_inventory_scan(self):
+        inventory = self.inventory(inventory_sources=[self.desk])
+        self.assertNotIn('executes', ' '.join(checks.workstation_problems(inventory, State.find(inventory))))
+        self.write_state_of_first_release()
+        self.assert_reports('executes', checks.workstation_problems(inventory, State.find(inventory)))
+
+    def test_another_ca_is_rejected(self):
+        inventory = self.inventory(found={'authorities': {'ca.pem': ['other']}})
+        self.assert_reports('is missing', checks.authority_problems(inventory, State.find(inventory)))
+        self.write_state_of_first_release()
+        self.assert_reports('is not the CA', checks.authority_problems(inventory, State.find(inventory)))
+
+    def test_the_minimum_of_replicas_is_lowered_only_explicitly(self):
+        found = {'services': {'broker': {'settings': {'minInSyncReplicas': '2'}}}}
+        self.assert_reports('would lower', checks.durability_problems(self.inventory([1, 2], found=found)))
+        for inventory in (self.inventory([1, 2]), self.inventory([1, 2], found=found, broker_settings={'minInSyncReplicas': 1})):
+            self.assertEqual([], list(checks.durability_problems(inventory)))
+
+    @mock.patch.object(checks, 'attempt', lambda *command: SimpleNamespace(returncode=0, stdout='{"cluster": "g/y"}'))
+    def test_the_token_of_a_restore_is_kept(self):
+        found = {'services': {'controller': {'settings': {'controllerClusterToken': 'x'}, 'has_store': True, 'running': True}}}
+        self.assertEqual('x', self.inventory(found=found).token())
+        for restore, problem in (('', 'stores need'), ('file', 'systemctl stop'), ('file', 'never had')):
+            inventory = self.inventory(found=found, restore=restore, controller_settings={'controllerClusterToken': 'y'})
+            self.assert_reports(problem, checks.controller_problems(inventory, State.find(inventory)))
+
+    def test_a_controller_without_its_store_needs_a_new_id(self):
+        inventory = self.inventory(found={'services': {'controller': {'has_store': False}}})
+        state = State.find(inventory)
+        self.assertEqual([], list(checks.controller_problems(inventory, state)))
+        write(state.opened_groups, 'a\n')
+        self.assert_reports('mqcontroller_replaces: n1', checks.controller_problems(inventory, state))
+
+    def test_a_store_keeps_its_place_and_its_group(self):
+        write(self.desk / 'old/store/brokerIdentity', 'C#b#1')
+        broker = self.inventory().brokers[0]
+        installed = {'storePathRootDir': f'{self.desk}/old/store'}
+        self.assert_reports('move the store there', inspection.store_problems(broker, installed))
+        (self.desk / 'old').rename(self.desk / 'broker')
+        self.assertEqual([], list(inspection.store_problems(broker, installed)))
+        self.assert_reports('brokerName "b"', inspection.store_problems(broker, {}))
+
+    def test_a_foreign_unit_and_its_port_are_both_reported(self):
+        with mock.patch.multiple(inspection, listeners=lambda: {'socket': 9876}, is_ours=lambda service: False):
+            unit, port = inspection.conflicts(self.inventory().name_servers[0], {}, SimpleNamespace(unit_file='mqnamesrv.service'))
+        self.assertIn('did not install', unit)
+        self.assertIn('9876', port)
+
+    def test_java_is_chosen_by_version_and_distribution(self):
+        write(self.desk / 'bin/java', '', 0o755)
+        for version, home in (('1.8.0_392', None), ('11.0.2', None), ('21', str(self.desk))):
+            write(self.desk / 'release', f'JAVA_VERSION="{version}"\n')
+            self.assertEqual(home, inspection.find_java(str(self.desk)))
+        for release, packages in (('ID=debian\nVERSION_ID="12"', ['default-jre-headless']),
+                                  ('ID=ubuntu\nID_LIKE=debian', ['openjdk-17-jre-headless']),
+                                  ('ID="rocky"\nID_LIKE="rhel centos fedora"\nVERSION_ID="9.4"', ['java-17-openjdk-headless']),
+                                  ('ID="openEuler"', ['java-17-openjdk-headless']),
+                                  ('ID=arch', [])):
+            self.assertEqual(packages, inspection.java_packages(release))
+
+    def test_the_order_of_hosts_changes_nothing(self):
+        self.assertEqual(self.render(self.inventory()).contents, self.render(self.inventory([3, 1, 2])).contents)
+
+    def test_only_the_inventory_turns_unconfirmed_sends_into_errors(self):
+        for wanted in (False, True):
+            conf = self.render(self.inventory(fail_unconfirmed_sends=wanted)).contents['/etc/mqcontroller/broker.conf']
+            self.assertEqual(wanted, 'failUnconfirmedSends=true' in conf)
+
+    def test_only_unlisted_operators_are_revoked(self):
+        self.assertEqual('admin operator s\n#!revoked bob\ncarol reader u\n',
+                         plan.revoke_others('admin operator s\nbob operator t\ncarol reader u\n', ['admin']))
+
+    def test_a_program_ends_with_the_run(self):
+        ended = attempt('sh', '-c', 'echo $$').stdout
+        self.assertRaises(ProcessLookupError, attempt, 'sleep', '60', owner=ended)
+
+    def test_an_unpacked_release_is_readable_under_any_umask(self):
+        self.addCleanup(os.umask, os.umask(0o077))
+        write(self.desk / 'script', 'text', 0o700)
+        with zipfile.ZipFile(self.desk / 'r.zip', 'w') as archive:
+            archive.write(self.desk / 'script', 'r/bin/script')
+        unpack(self.desk / 'r.zip', self.desk / 'r')
+        self.assertEqual({0o755}, {(self.desk / name).stat().st_mode & 0o777 for name in ('r', 'r/bin', 'r/bin/script')})
+        self.assertRaises(Failure, unpack, self.desk / 'script', self.desk / 'other')

@@ -6,6 +6,17 @@
   <id>archive</id>
   <formats><format>tar.gz</format></formats>
   <fileSets>
+    <!-- Directories without an entry of their own would get their mode from the umask of the user who unpacks them. -->
+    <fileSet>
+      <directory>${project.basedir}/src</directory>
+      <outputDirectory>bin</outputDirectory>
+      <excludes><exclude>*/**</exclude></excludes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/src</directory>
+      <outputDirectory>agent</outputDirectory>
+      <excludes><exclude>*/**</exclude></excludes>
+    </fileSet>
     <fileSet>
       <directory>${project.basedir}/../bin</directory>
       <outputDirectory>bin</outputDirectory>
@@ -29,7 +40,7 @@
       <directory>${project.basedir}/../conf</directory>
       <outputDirectory>conf</outputDirectory>
       <!-- Links, which not every unpacker restores. The archive has copies of their targets. -->
-      <excludes><exclude>helm/rocketmq/charts/**</exclude><exclude>helm/rocketmq/files/**</exclude></excludes>
+      <excludes><exclude>helm/rocketmq/charts/**</exclude><exclude>helm/rocketmq/files/**</exclude><exclude>**/__pycache__/**</exclude></excludes>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/../conf/helm</directory>

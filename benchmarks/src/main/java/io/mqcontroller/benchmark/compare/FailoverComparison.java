@@ -322,7 +322,7 @@ public final class FailoverComparison implements Callable<Integer> {
         return new ControllerModeGroup(ReferenceCluster.start(builder, ours && secured, cluster -> {
             List<Broker> brokers = cluster.servers().brokers();
             if (losesMachines()) {
-                brokers.stream().skip(1).map(Broker::host).forEach(cluster::addNameServer);
+                cluster.addNameServerBesideEachBroker();
             }
             store.ifPresent(aged -> aged.writeTo(brokers, ours ? 1 : 0));
             cluster.servers().heal();

@@ -75,6 +75,11 @@ public final class ReferenceCluster implements AutoCloseable {
         servers.await("the added name server is ready", 60, added::isReady);
     }
 
+    /** Completes the layout of three machines, whose first already has a name server. */
+    public void addNameServerBesideEachBroker() {
+        servers.brokers().stream().skip(1).forEach(broker -> addNameServer(broker.host()));
+    }
+
     /** Returns a secured controller that is configured as a cluster of its own, with a certificate of the same CA. */
     public ControllerNode prepareStandbyController(String id, Host host) {
         return security.orElseThrow().standbyController(this, id, host);

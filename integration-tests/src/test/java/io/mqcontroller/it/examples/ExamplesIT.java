@@ -70,7 +70,7 @@ class ExamplesIT {
                 // Each event stands for an isolated fault, not for a flapping group.
                 .controllerKey("flappingBackoffMaxSeconds", "0");
         return ReferenceCluster.startSecured(builder, cluster -> {
-            cluster.servers().brokers().stream().skip(1).forEach(broker -> cluster.addNameServer(broker.host()));
+            cluster.addNameServerBesideEachBroker();
             cluster.servers().heal();
         });
     }
@@ -175,8 +175,10 @@ class ExamplesIT {
                                     failed.size(),
                                     headroom);
             Report.line(result);
-            if (!failed.isEmpty()) {
-                (headroom.isEnough() ? violations : withoutVerdict).add(result + "; the first: " + failed.get(0));
+            if (!headroom.isEnough()) {
+                withoutVerdict.add(result);
+            } else if (!failed.isEmpty()) {
+                violations.add(result + "; the first: " + failed.get(0));
             }
         }
     }

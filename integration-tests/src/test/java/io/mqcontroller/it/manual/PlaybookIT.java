@@ -132,6 +132,7 @@ class PlaybookIT {
                 """
                         .formatted(SPARE));
         String output = playbook.run();
+        site.run(WORKSTATION, "mqctl group expect broker-b --replicas 1");
 
         assertFalse(output.contains("Restart the broker]"), output);
         assertEquals(

@@ -5,14 +5,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.store.timer.Slot;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerWheel;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Flushes the timer wheel in blocks. RocketMQ compares its 38 MB with the file byte by byte, once a second. That takes a quarter of a
- * core in an idle broker without the optimizing compiler.
+ * Flushes only the changed blocks of the timer wheel. RocketMQ compares its 38 MB with the file byte by byte, once a second. That takes a
+ * quarter of a core in an idle broker without the optimizing compiler.
  */
 @NullMarked
 public final class BulkFlushWheel extends TimerWheel {
@@ -22,6 +25,11 @@ public final class BulkFlushWheel extends TimerWheel {
 
     private final ByteBuffer slots = (ByteBuffer) HiddenAccess.get(Hidden.WHEEL_SLOTS, this);
     private final MappedByteBuffer file = (MappedByteBuffer) HiddenAccess.get(Hidden.WHEEL_FILE, this);
+
+    /** The number of each block's last change, by the block's position. A change during a flush thus stays for the next. */
+    private final Map<Integer, Long> changedBlocks = new ConcurrentHashMap<>();
+
+    private final AtomicLong changes = new AtomicLong();
 
     BulkFlushWheel(String path, int slotsTotal, int precisionMs) throws IOException {
         super(path, slotsTotal, precisionMs);
@@ -59,15 +67,34 @@ public final class BulkFlushWheel extends TimerWheel {
     }
 
     @Override
+    public void putSlot(long timeMs, long firstPos, long lastPos) {
+        super.putSlot(timeMs, firstPos, lastPos);
+        onChanged(timeMs);
+    }
+
+    @Override
+    public void putSlot(long timeMs, long firstPos, long lastPos, int num, int magic) {
+        super.putSlot(timeMs, firstPos, lastPos, num, magic);
+        onChanged(timeMs);
+    }
+
+    @Override
+    public void reviseSlot(long timeMs, long firstPos, long lastPos, boolean force) {
+        super.reviseSlot(timeMs, firstPos, lastPos, force);
+        onChanged(timeMs);
+    }
+
+    private void onChanged(long timeMs) {
+        int at = getSlotIndex(timeMs) * Slot.SIZE;
+        changedBlocks.put(at - at % BLOCK_BYTES, changes.incrementAndGet());
+    }
+
+    @Override
     public void flush() {
-        ByteBuffer current = slots.duplicate();
-        ByteBuffer stored = file.duplicate();
-        for (int from = 0; from < slots.capacity(); from += BLOCK_BYTES) {
-            int to = Math.min(from + BLOCK_BYTES, slots.capacity());
-            if (current.limit(to).position(from).mismatch(stored.limit(to).position(from)) >= 0) {
-                stored.put(current);
-            }
-        }
+        changedBlocks.forEach((from, change) -> {
+            file.put(from, slots, from, Math.min(BLOCK_BYTES, slots.capacity() - from));
+            changedBlocks.remove(from, change);
+        });
         file.force();
     }
 }

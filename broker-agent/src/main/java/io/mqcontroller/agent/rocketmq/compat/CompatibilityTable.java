@@ -312,7 +312,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
-                    overrides(ROCKETMQ + WHEEL, "flush getAllNum"),
+                    overrides(ROCKETMQ + WHEEL, "flush getAllNum putSlot reviseSlot"),
                     overrides(ROCKETMQ + "store/timer/TimerCheckpoint", "flush shutdown"),
                     overrides(ROCKETMQ + "broker/schedule/ScheduleMessageService", "encode"),
                     overrides(ROCKETMQ + OFFSETS, "encode"),

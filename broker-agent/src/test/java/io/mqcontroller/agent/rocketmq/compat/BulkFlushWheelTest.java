@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.rocketmq.store.timer.TimerWheel;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -24,12 +25,16 @@ class BulkFlushWheelTest {
         List<TimerWheel> wheels =
                 List.of(new BulkFlushWheel(ours.toString(), SLOTS, 1), new TimerWheel(stock.toString(), SLOTS, 1));
         for (long slot : List.of(0L, 127L, 128L, 2L * SLOTS - 1, 2L * SLOTS + 5)) {
-            for (TimerWheel wheel : wheels) {
-                wheel.putSlot(slot, 1, 2, 3, 4);
-                wheel.flush();
+            for (Consumer<TimerWheel> change : List.<Consumer<TimerWheel>>of(
+                    wheel -> wheel.reviseSlot(slot, 9, 9, true),
+                    wheel -> wheel.putSlot(slot, 1, 2, 3, 4),
+                    wheel -> wheel.putSlot(slot, 5, 6),
+                    wheel -> wheel.reviseSlot(slot, 7, 8, false))) {
+                wheels.forEach(change.andThen(TimerWheel::flush));
+
+                assertArrayEquals(Files.readAllBytes(stock), Files.readAllBytes(ours));
+                assertEquals(wheels.get(1).getAllNum(100), wheels.get(0).getAllNum(100));
             }
-            assertArrayEquals(Files.readAllBytes(stock), Files.readAllBytes(ours));
-            assertEquals(wheels.get(1).getAllNum(100), wheels.get(0).getAllNum(100));
         }
     }
 }

@@ -44,15 +44,20 @@ public final class LogRanges implements OwnLog {
     /** The bytes from there on, at most {@code length}; fewer where the log ends or a file is missing. */
     public byte[] read(long from, int length) {
         byte[] bytes = new byte[length];
+        int filled = fill(bytes, from);
+        return filled == length ? bytes : Arrays.copyOf(bytes, filled);
+    }
+
+    private int fill(byte[] bytes, long from) {
         int filled = 0;
-        while (filled < length) {
+        while (filled < bytes.length) {
             int more = readWithinFile(from + filled, bytes, filled);
             if (more == 0) {
-                return Arrays.copyOf(bytes, filled);
+                break;
             }
             filled += more;
         }
-        return bytes;
+        return filled;
     }
 
     /** When the master stored the message that begins there. */
@@ -107,11 +112,9 @@ public final class LogRanges implements OwnLog {
     /** A CRC32C for each block from there on that is wholly there; none after the first that isn't. */
     public List<Integer> checksums(long from, int blockBytes, int blocks) {
         List<Integer> sums = new ArrayList<>();
-        for (int i = 0; i < blocks; i++) {
-            byte[] block = read(from + (long) i * blockBytes, blockBytes);
-            if (block.length < blockBytes) {
-                break;
-            }
+        // Not over the mapping itself: there, a page that cannot be read would crash the JVM.
+        byte[] block = new byte[blockBytes];
+        for (int i = 0; i < blocks && fill(block, from + (long) i * blockBytes) == blockBytes; i++) {
             CRC32C sum = new CRC32C();
             sum.update(block);
             sums.add((int) sum.getValue());

@@ -281,7 +281,7 @@ public final class CompatibilityTable {
                             "maybeExpandInSyncStateSet setLocalBrokerId truncateEpochFilePrefix",
                             "removeConnection getConnectionList notifyTransferSome computeConfirmOffset"),
                     overrides(ROCKETMQ + "store/ha/GroupTransferService", "putRequest wakeup run getServiceName"),
-                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "allWaitForRunning"),
+                    overrides(ROCKETMQ + "store/ha/WaitNotifyObject", "allWaitForRunning wakeupAll"),
                     overrides(
                             ROCKETMQ + "store/ha/DefaultHAService$AcceptSocketService",
                             "beginAccept run createConnection getServiceName"),
@@ -326,7 +326,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/client/ProducerChangeListener", "handle"),
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
-                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush"),
+                    overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush close"),
                     overrides(
                             "io/netty/handler/ssl/SslContext",
                             "isClient cipherSuites applicationProtocolNegotiator newEngine sessionContext"))

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -86,6 +87,7 @@ public final class AnswerGate {
                         "mqagent-codec-bypass",
                         new CodecBypass(encoder));
             }
+            pipeline.addFirst("mqagent-packet-joiner", new PacketJoiner());
             return true;
         } catch (NoSuchElementException closed) {
             return false;
@@ -109,11 +111,13 @@ public final class AnswerGate {
     /** Passes answers with a ticket from the calling thread to the socket's, without waking RocketMQ's codec thread in between. */
     private static final class CodecBypass extends ChannelOutboundHandlerAdapter {
         private final ChannelHandlerContext encoder;
+        private final Runnable wakeSocketThread;
         /** Counts responses for RocketMQ's traffic log, on any thread; null if the channel has none. */
         private final RemotingCodeDistributionHandler counter;
 
         CodecBypass(ChannelHandlerContext encoder) {
             this.encoder = encoder;
+            wakeSocketThread = encoder::flush;
             counter = encoder.pipeline().get(RemotingCodeDistributionHandler.class);
         }
 
@@ -121,12 +125,14 @@ public final class AnswerGate {
         public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) throws Exception {
             if (!(message instanceof RemotingCommand answer && hasTicket(answer))) {
                 ctx.writeAndFlush(message, promise);
-            } else if (counter == null) {
-                encoder.writeAndFlush(message, promise);
+                return;
+            }
+            if (counter == null) {
+                encoder.write(message, promise);
             } else {
                 counter.write(encoder, message, promise);
-                encoder.flush();
             }
+            WakeUpBatch.runOrDefer(wakeSocketThread);
         }
 
         /** Each write has been flushed along its own route. */

@@ -68,6 +68,7 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
                 .schedule(
                         () -> {
                             if (channel.isActive() && isIdle(channel)) {
+                                PacketJoiner.sendHeldBytes(channel);
                                 // Skips the handlers: RocketMQ's TLS can wait 3 s for its last write.
                                 channel.pipeline().firstContext().close();
                             } else if (channel.isActive()) {

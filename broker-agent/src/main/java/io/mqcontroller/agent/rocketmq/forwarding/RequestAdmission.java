@@ -14,6 +14,7 @@ import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +41,11 @@ public final class RequestAdmission {
 
     private static final long IDLE_POLL_MS = 100;
     private static final int MAX_DELAYED_REJECTIONS = 10_000;
+    /** A longer series would leave the slaves and the clients idle meanwhile. */
+    private static final int SENDS_PER_WAKE_UP = 32;
 
     /** RocketMQ's task passes only the request on to its processor. */
-    private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
     private final AdmissionSettings settings;
     private final ClientForwarding forwarding;
@@ -51,6 +54,7 @@ public final class RequestAdmission {
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
     private final SendCounter sends = new SendCounter();
+    private final WakeUpBatch wakeUps = new WakeUpBatch();
     private final Semaphore delaySlots = new Semaphore(MAX_DELAYED_REJECTIONS);
     private final int threadCount;
     private final ExecutorService threads;
@@ -302,6 +306,8 @@ public final class RequestAdmission {
     private void poll() {
         while (!timer.isInterrupted()) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pollMs));
+            // A slow append must not delay the sends before it.
+            wakeUps.release();
             if (pollMs != IDLE_POLL_MS) {
                 report(() -> {});
             }
@@ -353,9 +359,9 @@ public final class RequestAdmission {
     /** Continues with the next send itself, which saves waking another thread. */
     private void work(Decision<Call> first) {
         Decision<Call> next = first;
-        while (next != null) {
+        for (int count = 1; next != null; count++) {
             Decision<Call> current = next;
-            run(current);
+            wakeUps.collect(() -> run(current));
             next = null;
             for (Decision<Call> decision : step(() -> queue.onThreadFree(current))) {
                 if (next == null && decision.takesThread()) {
@@ -363,6 +369,12 @@ public final class RequestAdmission {
                 } else {
                     carryOut(decision);
                 }
+            }
+            // A send that waits for no slave or disk has its response now, and gains nothing from a series.
+            if (next == null
+                    || count % SENDS_PER_WAKE_UP == 0
+                    || current.request().isAnswered()) {
+                wakeUps.release();
             }
         }
     }
@@ -373,7 +385,8 @@ public final class RequestAdmission {
         try {
             decision.request().arrival().processing().run();
         } finally {
-            CURRENT.remove();
+            // A removal would allocate a weak reference for each request.
+            CURRENT.set(null);
         }
         if (!attempt.continuesLater && !decision.request().isAnsweredByDeadline()) {
             finish(decision.request());

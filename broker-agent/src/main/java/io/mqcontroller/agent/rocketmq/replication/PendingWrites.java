@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.runtime.WakeUpBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ final class PendingWrites extends GroupTransferService {
     private final LongSupplier timeoutMs;
     private final Queue<GroupCommitRequest> waiting = new ArrayDeque<>();
     private final Semaphore wakeUps = new Semaphore(0);
+    private final WakeUpBatch responses = new WakeUpBatch();
 
     /** @param offsets what each connected slave has confirmed; must not block */
     PendingWrites(Supplier<CommitRule> rule, Supplier<Map<Long, Long>> offsets, LongSupplier timeoutMs) {
@@ -80,7 +82,8 @@ final class PendingWrites extends GroupTransferService {
                 completions.add(() -> finish(write, outcome));
             }
         }
-        completions.forEach(Runnable::run);
+        responses.collect(() -> completions.forEach(Runnable::run));
+        responses.release();
     }
 
     /** Null: the write must wait. */

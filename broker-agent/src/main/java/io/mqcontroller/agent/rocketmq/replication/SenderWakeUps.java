@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.runtime.WakeUpBatch;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -7,14 +8,15 @@ import org.apache.rocketmq.store.ha.WaitNotifyObject;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets the threads that send the commit log to slaves poll while a send waits for the write buffer. RocketMQ wakes them at the append,
- * when they cannot read the message yet, and they would then sleep for 100 ms.
+ * Wakes the threads that send the commit log to slaves once for a series of appends, which then travel in one frame. The threads poll while a
+ * send waits for the write buffer: they cannot read its message at the wake-up, and would then sleep for 100 ms.
  */
 @NullMarked
 final class SenderWakeUps extends WaitNotifyObject {
     private static final long POLL_MS = 1;
 
     private final BooleanSupplier awaitsBufferedWrite;
+    private final Runnable wakeSenders = super::wakeupAll;
 
     /** Each connection has a thread. RocketMQ keeps its entry permanently, and each send visits all entries. */
     private final Map<Long, Thread> senders = new ConcurrentHashMap<>();
@@ -32,5 +34,10 @@ final class SenderWakeUps extends WaitNotifyObject {
             waitingThreadTable.keySet().retainAll(senders.keySet());
         }
         super.allWaitForRunning(awaitsBufferedWrite.getAsBoolean() ? POLL_MS : ms);
+    }
+
+    @Override
+    public void wakeupAll() {
+        WakeUpBatch.runOrDefer(wakeSenders);
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -22,8 +24,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,6 +108,33 @@ class AnswerGateTest {
     }
 
     @Test
+    void eachAnswerOfABurstIsCheckedAndTheSocketDelaysNothingAfterwards() throws Exception {
+        send(1);
+        assertEquals(1, answer().getOpaque());
+        Channel channel = broker.accepted.join();
+        List<Boolean> noDelay = new CopyOnWriteArrayList<>();
+
+        channel.eventLoop().execute(() -> {
+            for (int i = 0; i < 3; i++) {
+                RemotingCommand stored = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+                stored.setSerializeTypeCurrentRPC(SerializeType.ROCKETMQ);
+                gate.guard(channel.pipeline().firstContext(), 4, stored, stored);
+                if (i == 2) {
+                    permit.revoke();
+                }
+                channel.writeAndFlush(stored);
+                noDelay.add(channel.config().getOption(ChannelOption.TCP_NODELAY));
+            }
+        });
+
+        assertEquals(ResponseCode.SUCCESS, answer().getCode());
+        assertEquals(ResponseCode.SUCCESS, answer().getCode());
+        assertEquals(ResponseCode.SYSTEM_ERROR, answer().getCode());
+        assertEquals(false, noDelay.get(1));
+        await().until(() -> channel.config().getOption(ChannelOption.TCP_NODELAY));
+    }
+
+    @Test
     void anAnswerThatPromisesNothingIsNotLookedAt() throws Exception {
         send(1);
         assertEquals(1, answer().getOpaque());
@@ -133,11 +164,13 @@ class AnswerGateTest {
         private final PermittedProcessor permitted = new PermittedProcessor(this, writes, gate, nothingKept);
         private final AtomicInteger processed = new AtomicInteger();
         private final CompletableFuture<RemotingCommand> decided = new CompletableFuture<>();
+        private final CompletableFuture<Channel> accepted = new CompletableFuture<>();
         private volatile CountDownLatch frozen = new CountDownLatch(0);
 
         @Override
         @SuppressWarnings("deprecation") // As RocketMQ does it.
         protected void initChannel(Channel channel) {
+            accepted.complete(channel);
             channel.pipeline()
                     .addLast(
                             codecs,

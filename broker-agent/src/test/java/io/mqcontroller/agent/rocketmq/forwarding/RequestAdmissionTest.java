@@ -11,6 +11,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.Set;
@@ -51,6 +52,19 @@ class RequestAdmissionTest extends RoutingFixture {
         assertEquals(ResponseCode.SUCCESS, codeFor(send("b")));
         nowMs.set(3_000);
         assertEquals(ResponseCode.SUCCESS, codeFor(send("a")), "the application sends it again");
+    }
+
+    @Test
+    void aStalledAppendDoesNotWithholdTheWakeUpsBeforeIt() throws Exception {
+        CompletableFuture<Boolean> woken = new CompletableFuture<>();
+        whileServing = () -> {
+            WakeUpBatch.runOrDefer(() -> woken.complete(true));
+            woken.completeOnTimeout(false, 20, TimeUnit.SECONDS).join();
+        };
+
+        arrive(send("a"));
+
+        assertTrue(woken.orTimeout(30, TimeUnit.SECONDS).join());
     }
 
     @Test

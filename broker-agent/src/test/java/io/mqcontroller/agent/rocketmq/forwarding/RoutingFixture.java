@@ -63,6 +63,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     volatile CompletableFuture<Void> nameServerResponds = CompletableFuture.completedFuture(null);
     volatile CommitRule rule = new CommitRule(1, Set.of(1L, 2L), 2, 2);
     volatile boolean respondsHere = true;
+    volatile Runnable whileServing = () -> {};
     volatile boolean stale;
     volatile boolean closedToConsumers;
 
@@ -146,8 +147,11 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
 
     @Override
     public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) {
+        // Read first: a test may change it as soon as it has seen the request.
+        boolean responds = respondsHere;
         servedHere.add(request);
-        return respondsHere ? RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null) : null;
+        whileServing.run();
+        return responds ? RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null) : null;
     }
 
     @Override

@@ -5,12 +5,20 @@ import io.mqcontroller.it.remoting.Json;
 import io.mqcontroller.it.remoting.RemotingClient;
 import io.mqcontroller.it.remoting.RemotingFrame;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** Sends administrative requests to one broker. */
-public record BrokerAdmin(String address) {
+public record BrokerAdmin(String address, Access access) {
+
+    public BrokerAdmin(String address) {
+        this(address, Access.OPEN);
+    }
+
     /** Tells where the commit log ends, and how much of it the consume queues lack. */
     record Progress(long logEnd, long undispatchedBytes) {}
 
@@ -48,8 +56,12 @@ public record BrokerAdmin(String address) {
     }
 
     RemotingFrame call(int code, Map<String, String> fields, String body) throws IOException {
-        try (RemotingClient client = new RemotingClient(address)) {
-            RemotingFrame response = client.call(code, fields, body, Client.TIMEOUT_MS);
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        request.setExtFields(new HashMap<>(fields));
+        request.setBody(body.getBytes(StandardCharsets.UTF_8));
+        access.sign(address, request);
+        try (RemotingClient client = new RemotingClient(address, access.sockets())) {
+            RemotingFrame response = client.call(code, request.getExtFields(), body, Client.TIMEOUT_MS);
             if (response.code() != ResponseCode.SUCCESS) {
                 throw new IOException(address + " rejected request " + code + ": " + response.remark());
             }

@@ -18,11 +18,14 @@ final class Client implements AutoCloseable {
 
     private final NettyRemotingClient remoting;
     private final SerializeType header;
+    private final Access access;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
-    Client(SerializeType header) {
+    Client(SerializeType header, Access access) {
+        this.access = access;
         this.header = header;
         NettyClientConfig config = new NettyClientConfig();
+        config.setUseTLS(access.usesTls());
         config.setDisableCallbackExecutor(true);
         config.setDisableNettyWorkerGroup(true);
         remoting = new NettyRemotingClient(config);
@@ -31,7 +34,12 @@ final class Client implements AutoCloseable {
 
     CompletableFuture<RemotingCommand> call(String address, RemotingCommand request) {
         request.setSerializeTypeCurrentRPC(header);
+        access.sign(address, request);
         return remoting.invoke(address, request, TIMEOUT_MS);
+    }
+
+    BrokerAdmin admin(String address) {
+        return new BrokerAdmin(address, access);
     }
 
     void schedule(Runnable task, long delayNanos) {

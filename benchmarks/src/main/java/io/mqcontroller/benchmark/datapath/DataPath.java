@@ -46,24 +46,22 @@ public final class DataPath implements Callable<Integer> {
         // An interrupted run must not leave companions and gigabytes of stores behind.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(servers, report)));
         boolean complete = true;
-        try (Client sends = new Client(options.header);
-                Client pulls = new Client(options.header)) {
-            ClientWarmUp.run(sends, Math.max(1, options.warmUpSeconds / 3));
-            for (Row.Stage stage : Row.Stage.values()) {
-                if (!exiting && !options.rowsOf(stage).isEmpty()) {
-                    complete &= run(stage, servers, new Sampler(sends, pulls), report);
-                }
+        try (Client client = new Client(options.header, Access.OPEN)) {
+            ClientWarmUp.run(client, Math.max(1, options.warmUpSeconds / 3));
+        }
+        for (Row.Stage stage : Row.Stage.values()) {
+            if (!exiting && !options.rowsOf(stage).isEmpty()) {
+                complete &= run(stage, servers, report);
             }
         }
         return complete ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
     /** Returns whether all rows were measured. The next stage has brokers of its own, so it can run after a failure. */
-    private boolean run(Row.Stage stage, TestCluster servers, Sampler sampler, Report report)
-            throws InterruptedException {
+    private boolean run(Row.Stage stage, TestCluster servers, Report report) throws InterruptedException {
         try {
             options.sides().forEach(side -> groups.add(new Group(servers, stage, side, options)));
-            new SteadyRows(groups, sampler, options, report).run(options.rowsOf(stage));
+            new SteadyRows(groups, options, report).run(options.rowsOf(stage));
             return true;
         } catch (IOException | RuntimeException | AssertionError e) {
             if (!exiting) {

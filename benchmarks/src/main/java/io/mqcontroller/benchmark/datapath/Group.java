@@ -1,5 +1,6 @@
 package io.mqcontroller.benchmark.datapath;
 
+import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.cluster.TestCluster;
@@ -9,11 +10,12 @@ import io.mqcontroller.it.process.Product;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** Runs the brokers of one side. */
+/** Runs the brokers of one side, and a client each for their producer and their consumer. */
 final class Group implements AutoCloseable {
     static final int PATIENCE_SECONDS = 120;
 
@@ -26,6 +28,9 @@ final class Group implements AutoCloseable {
     private final Side side;
     private final Options options;
     private final TestCluster cluster;
+    private final Optional<ReferenceCluster> secured;
+    private final Client sends;
+    private final Client pulls;
     private final List<Broker> replicas = new CopyOnWriteArrayList<>();
     private Broker master;
 
@@ -33,20 +38,30 @@ final class Group implements AutoCloseable {
         this.side = side;
         this.options = options;
         String name = side + "-" + stage.name().toLowerCase(Locale.ROOT);
-        TestCluster.Builder settings = stage == Row.Stage.RECOMMENDED
+        TestCluster.Builder settings = stage.isRecommended()
                 ? TestCluster.of(name).recommended()
                 : TestCluster.of(name)
                         .brokerKey("allAckInSyncStateSet", "true")
                         .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH");
-        cluster = settings.group(name)
+        settings.group(name)
                 .version(options.release)
-                .brokers(0)
-                // With the wheel, each poll of a broker's progress scans it, and that would count as the messages' CPU.
-                .brokerKey("timerWheelEnable", "false")
                 // RocketMQ's defaults, which the tests lower.
                 .brokerKey("transactionMetricFlushInterval", "10000")
-                .brokerKey("mappedFileSizeCommitLog", Integer.toString(1 << 30))
-                .beside(servers);
+                .brokerKey("mappedFileSizeCommitLog", Integer.toString(1 << 30));
+        if (stage == Row.Stage.SECURED) {
+            // The one broker is only the template for the certificate and the credentials.
+            secured = Optional.of(ReferenceCluster.startSecured(
+                    settings.controllers(1).brokers(1),
+                    own -> own.servers().controllers().startAll()));
+            cluster = secured.get().servers();
+        } else {
+            secured = Optional.empty();
+            // With the wheel, each poll of a broker's progress scans it, and that would count as the messages' CPU.
+            cluster = settings.brokers(0).brokerKey("timerWheelEnable", "false").beside(servers);
+        }
+        Access access = secured.map(Access::of).orElse(Access.OPEN);
+        sends = new Client(options.header, access);
+        pulls = new Client(options.header, access);
     }
 
     Side side() {
@@ -56,6 +71,18 @@ final class Group implements AutoCloseable {
     /** The master as of the last {@link #awaitInSync}. */
     Broker master() {
         return master;
+    }
+
+    Client sends() {
+        return sends;
+    }
+
+    Client pulls() {
+        return pulls;
+    }
+
+    BrokerAdmin admin(Broker broker) {
+        return sends.admin(broker.address());
     }
 
     List<Broker> slaves() {
@@ -71,6 +98,7 @@ final class Group implements AutoCloseable {
             broker.use(new Product(options.beside));
         }
         broker.useJvmOptions(JVM_OPTIONS);
+        secured.ifPresent(own -> own.secure(broker));
         options.jvmOptions.forEach(option -> broker.addJvmOption(option.replace("{name}", name)));
         broker.start();
         replicas.add(broker);
@@ -103,7 +131,7 @@ final class Group implements AutoCloseable {
 
     void configure(String key, String value) throws IOException {
         for (Broker broker : replicas) {
-            new BrokerAdmin(broker.address()).configure(key, value);
+            admin(broker).configure(key, value);
         }
     }
 
@@ -135,12 +163,12 @@ final class Group implements AutoCloseable {
 
     /** Waits until every replica has stored and dispatched all that the master has. */
     void awaitReplicated() throws IOException {
-        long end = new BrokerAdmin(master.address()).progress().logEnd();
+        long end = admin(master).progress().logEnd();
         for (Broker broker : replicas) {
             cluster.await(
                     "the replica has caught up",
                     PATIENCE_SECONDS,
-                    new BrokerAdmin(broker.address())::progress,
+                    admin(broker)::progress,
                     progress -> progress.logEnd() >= end && progress.undispatchedBytes() <= 0);
         }
     }
@@ -177,6 +205,8 @@ final class Group implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        sends.close();
+        pulls.close();
         slaves().forEach(this::remove);
         replicas.forEach(this::remove);
         cluster.close();

@@ -86,16 +86,14 @@ public final class MetadataScale implements Callable<Integer> {
             group.close();
             servers.close();
         }));
-        try (Client client = new Client(options.header)) {
-            group.resize(3);
-            group.awaitInSync();
-            new BrokerAdmin(group.master().address()).createTopic(LOAD);
-            System.out.println("| Topics | Queues | Groups | Changes/s | Offset lag, ms | Load average |");
-            System.out.println("| ---: ".repeat(6) + "|");
-            for (int topics : new TreeSet<>(sizes)) {
-                grow(group, client, topics);
-                measure(group);
-            }
+        group.resize(3);
+        group.awaitInSync();
+        group.admin(group.master()).createTopic(LOAD);
+        System.out.println("| Topics | Queues | Groups | Changes/s | Offset lag, ms | Load average |");
+        System.out.println("| ---: ".repeat(6) + "|");
+        for (int topics : new TreeSet<>(sizes)) {
+            grow(group, group.sends(), topics);
+            measure(group);
         }
         return CommandLine.ExitCode.OK;
     }

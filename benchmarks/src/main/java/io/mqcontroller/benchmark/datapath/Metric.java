@@ -9,6 +9,7 @@ enum Metric {
     END_TO_END_P99("end-to-end p99 ms"),
     CPU("CPU µs/message"),
 
+    CORE_SHARE("CPU, % of a core"),
     FAILED("failed sends"),
     EVICTIONS("evictions"),
     DRAIN("ms until dispatched everywhere"),

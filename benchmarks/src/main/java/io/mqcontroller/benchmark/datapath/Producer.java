@@ -100,8 +100,15 @@ final class Producer implements AutoCloseable {
     private void next() {
         if (stopped) {
             drained.countDown();
+            return;
+        }
+        long number = sequence.getAndIncrement();
+        long nowNanos = System.nanoTime();
+        long earlyNanos = startNanos + number * workload.intervalNanos() - nowNanos;
+        if (earlyNanos > 0) {
+            client.schedule(() -> send(number, System.nanoTime()), earlyNanos);
         } else {
-            send(sequence.getAndIncrement(), System.nanoTime());
+            send(number, nowNanos);
         }
     }
 

@@ -35,7 +35,7 @@ final class PullConsumer implements AutoCloseable {
     /** Starts at the end of each queue. */
     void start() throws IOException {
         for (int queue = 0; queue < workload.queues(); queue++) {
-            pull(queue, new BrokerAdmin(address).queueEnd(workload.topic(), queue));
+            pull(queue, client.admin(address).queueEnd(workload.topic(), queue));
         }
     }
 

@@ -22,13 +22,21 @@ enum Row {
     SYNC_FLUSH(Stage.SYNC_FLUSH, Workload.BASE),
     SYNC_FLUSH_1(Stage.SYNC_FLUSH, Workload.BASE.oneInFlight()),
     RECOMMENDED(Stage.RECOMMENDED, Workload.BASE),
-    RECOMMENDED_1(Stage.RECOMMENDED, Workload.BASE.oneInFlight());
+    RECOMMENDED_1(Stage.RECOMMENDED, Workload.BASE.oneInFlight()),
+    SECURED(Stage.SECURED, Workload.BASE.withConsumer()),
+    SECURED_300(Stage.SECURED, Workload.BASE.withConsumer().atRate(300)),
+    IDLE(Stage.SECURED, Workload.NONE);
 
     /** Names the rows that share their brokers. */
     enum Stage {
         ASYNC_FLUSH,
         SYNC_FLUSH,
-        RECOMMENDED;
+        RECOMMENDED,
+        SECURED;
+
+        boolean isRecommended() {
+            return this == RECOMMENDED || this == SECURED;
+        }
 
         Row firstRow() {
             return Stream.of(Row.values())
@@ -51,7 +59,7 @@ enum Row {
     }
 
     int replicas() {
-        return this == THREE_REPLICAS || stage == Stage.RECOMMENDED ? 3 : 2;
+        return this == THREE_REPLICAS || stage.isRecommended() ? 3 : 2;
     }
 
     @Override

@@ -2,32 +2,33 @@ package io.mqcontroller.benchmark.datapath;
 
 import io.mqcontroller.it.controller.GroupView;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts load on one group, and measures it. Producer and consumer have a connection each. */
-record Sampler(Client sends, Client pulls) {
+/** Puts load on one group, and measures it. */
+record Sampler(Group group) {
     private static final int ATTEMPTS = 3;
 
-    Producer producer(Group group, Workload workload) {
-        return new Producer(sends, group.master().address(), workload);
+    Producer producer(Workload workload) {
+        return new Producer(group.sends(), group.master().address(), workload);
     }
 
     /** Creates the topic, and waits until the master accepts a message for it. */
-    void prepare(Group group, Workload workload) {
+    void prepare(Workload workload) {
         group.awaitInSync();
-        try (Producer producer = producer(group, workload)) {
+        try (Producer producer = producer(workload)) {
             group.await("the master accepts messages", () -> {
-                new BrokerAdmin(group.master().address()).createTopic(workload);
+                group.admin(group.master()).createTopic(workload);
                 return producer.probe(Client.TIMEOUT_MS);
             });
         }
     }
 
     /** Sends at least so many messages. */
-    void fill(Group group, Workload workload, long messages) throws IOException, InterruptedException {
-        try (Producer producer = producer(group, workload)) {
+    void fill(Workload workload, long messages) throws IOException, InterruptedException {
+        try (Producer producer = producer(workload)) {
             producer.start();
             while (producer.acknowledged() < messages) {
                 long before = producer.acknowledged();
@@ -40,10 +41,9 @@ record Sampler(Client sends, Client pulls) {
     }
 
     /** Repeats a sample during which the SyncStateSet changed, and leaves the machine quiet. */
-    Map<Metric, Double> settledSample(Group group, Workload workload, double seconds)
-            throws IOException, InterruptedException {
+    Map<Metric, Double> settledSample(Workload workload, double seconds) throws IOException, InterruptedException {
         for (int i = 0; i < ATTEMPTS; i++) {
-            Optional<Map<Metric, Double>> figures = sample(group, workload, seconds);
+            Optional<Map<Metric, Double>> figures = sample(workload, seconds);
             group.settle();
             if (figures.isPresent()) {
                 return figures.get();
@@ -54,10 +54,10 @@ record Sampler(Client sends, Client pulls) {
     }
 
     /** Returns nothing unless the SyncStateSet was full throughout, because a master is faster without its slaves. */
-    Optional<Map<Metric, Double>> sample(Group group, Workload workload, double seconds)
-            throws IOException, InterruptedException {
+    Optional<Map<Metric, Double>> sample(Workload workload, double seconds) throws IOException, InterruptedException {
         GroupView before = group.awaitInSync();
-        Map<Metric, Double> figures = measure(group, workload, seconds);
+        Map<Metric, Double> figures =
+                workload.isSaturating() ? measure(workload, seconds) : measureShare(workload, seconds);
         GroupView after = group.view();
         if (after.setEpoch() != before.setEpoch() || after.masterEpoch() != before.masterEpoch()) {
             Report.progress(group.side() + ": sample discarded, because the group changed to " + after);
@@ -66,12 +66,38 @@ record Sampler(Client sends, Client pulls) {
         return Optional.of(figures);
     }
 
-    private Map<Metric, Double> measure(Group group, Workload workload, double seconds)
+    /** Does not ask the brokers for their progress, which would take a large part of so little CPU time. */
+    private Map<Metric, Double> measureShare(Workload workload, double seconds)
             throws IOException, InterruptedException {
+        try (Producer producer = producer(workload);
+                PullConsumer consumer =
+                        new PullConsumer(group.pulls(), group.master().address(), workload)) {
+            if (workload.consumed()) {
+                consumer.start();
+            }
+            CpuTime before = group.cpu();
+            long beganNanos = System.nanoTime();
+            producer.runFor(seconds);
+            CpuTime used = group.cpu().since(before);
+            double percentPerMicro = 100e3 / (double) (System.nanoTime() - beganNanos);
+            Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+            figures.put(Metric.CORE_SHARE, percentPerMicro * (double) used.totalMicros());
+            figures.put(Metric.JIT_SHARE, 100.0 * used.jitMicros() / used.totalMicros());
+            if (workload.consumed()) {
+                group.await("the consumer has every message", () -> consumer.received() >= producer.acknowledged());
+                figures.putAll(producer.figures());
+                figures.putAll(consumer.figures());
+            }
+            return figures;
+        }
+    }
+
+    private Map<Metric, Double> measure(Workload workload, double seconds) throws IOException, InterruptedException {
         List<ProcessHandle> master = group.master().processes();
         List<ProcessHandle> client = List.of(ProcessHandle.current());
-        try (Producer producer = producer(group, workload);
-                PullConsumer consumer = new PullConsumer(pulls, group.master().address(), workload)) {
+        try (Producer producer = producer(workload);
+                PullConsumer consumer =
+                        new PullConsumer(group.pulls(), group.master().address(), workload)) {
             if (workload.consumed()) {
                 consumer.start();
             }

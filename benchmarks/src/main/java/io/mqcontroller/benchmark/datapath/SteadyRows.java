@@ -15,14 +15,14 @@ final class SteadyRows {
     private static final long PROBE_MS = 300;
 
     private final List<Group> groups;
-    private final Sampler sampler;
+
     private final Options options;
     private final Report report;
     private boolean allAck = true;
 
-    SteadyRows(List<Group> groups, Sampler sampler, Options options, Report report) {
+    SteadyRows(List<Group> groups, Options options, Report report) {
         this.groups = groups;
-        this.sampler = sampler;
+
         this.options = options;
         this.report = report;
     }
@@ -31,7 +31,7 @@ final class SteadyRows {
         Row first = rows.get(0).stage.firstRow();
         groups.forEach(group -> group.resize(first.replicas()));
         for (Group group : groups) {
-            sampler.prepare(group, Workload.BASE);
+            new Sampler(group).prepare(Workload.BASE);
             group.settle();
         }
         countEvictions(first + " warm-up", () -> {
@@ -65,7 +65,8 @@ final class SteadyRows {
         for (int from = 0; from < options.warmUpSeconds; from += WARM_UP_INTERVAL_SECONDS) {
             int to = Math.min(options.warmUpSeconds, from + WARM_UP_INTERVAL_SECONDS);
             String interval = row + " warm-up, " + from + " to " + to + " s";
-            sampler.sample(group, row.workload, to - from)
+            new Sampler(group)
+                    .sample(row.workload, to - from)
                     .ifPresent(figures -> report.addWarmUp(interval, group.side(), figures));
         }
         group.settle();
@@ -80,8 +81,8 @@ final class SteadyRows {
             if (row == Row.MANY_QUEUES) {
                 // Applies to new queues only. Read-ahead in so many files of the default size would fill the memory.
                 group.configure("mappedFileSizeConsumeQueue", "20480");
-                sampler.prepare(group, workload);
-                sampler.fill(group, workload, workload.queues());
+                new Sampler(group).prepare(workload);
+                new Sampler(group).fill(workload, workload.queues());
             }
             group.awaitReplicated();
             awaitCompiled(group, workload);
@@ -89,7 +90,7 @@ final class SteadyRows {
         allAck = row.allAck();
         for (int round = 1; round <= options.rounds; round++) {
             for (Group group : Side.inTurn(groups, round)) {
-                report.add(row, round, group.side(), sampler.settledSample(group, workload, options.seconds));
+                report.add(row, round, group.side(), new Sampler(group).settledSample(workload, options.seconds));
             }
         }
     }
@@ -97,7 +98,7 @@ final class SteadyRows {
     /** Each row takes branches that the JIT has not seen, and the first consumer runs entirely cold code. */
     private void awaitCompiled(Group group, Workload workload) throws IOException, InterruptedException {
         for (int i = 0; i < MAX_DISCARDED_SAMPLES; i++) {
-            if (sampler.settledSample(group, workload, options.seconds).get(Metric.JIT_SHARE) < WARM_JIT_PERCENT) {
+            if (new Sampler(group).settledSample(workload, options.seconds).get(Metric.JIT_SHARE) < WARM_JIT_PERCENT) {
                 return;
             }
         }
@@ -111,7 +112,7 @@ final class SteadyRows {
             group.awaitInSync();
             Broker slave = group.slaves().get(0);
             slave.process().freeze();
-            try (Producer producer = sampler.producer(group, Workload.BASE)) {
+            try (Producer producer = new Sampler(group).producer(Workload.BASE)) {
                 return producer.probe(PROBE_MS) != enabled;
             } finally {
                 slave.process().thaw();

@@ -96,6 +96,11 @@ public final class ReferenceCluster implements AutoCloseable {
         return group;
     }
 
+    /** Gives a broker that was added later the group's certificate and credentials. */
+    public void secure(Broker broker) {
+        security.orElseThrow().secure(broker);
+    }
+
     /** Starts {@code mqadmin} as the administrator. */
     public AdminSession mqadmin() {
         return new AdminSession(

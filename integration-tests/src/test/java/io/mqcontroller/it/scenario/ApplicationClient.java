@@ -26,7 +26,17 @@ import javax.net.SocketFactory;
 record ApplicationClient(String source, String user, String secret, SocketFactory sockets) {
     static final String TOPIC = "orders";
 
-    private static final int SEND_MESSAGE = 10;
+    static final int SEND_MESSAGE = 10;
+    static final Map<String, String> SEND_FIELDS = Map.of(
+            "producerGroup", "p",
+            "topic", TOPIC,
+            "defaultTopic", "TBW102",
+            "defaultTopicQueueNums", "1",
+            "queueId", "0",
+            "sysFlag", "0",
+            "bornTimestamp", "1",
+            "flag", "0");
+
     private static final int TIMEOUT_MS = 30_000;
 
     ApplicationClient(String source, String user, String secret) {
@@ -60,18 +70,6 @@ record ApplicationClient(String source, String user, String secret, SocketFactor
     }
 
     RemotingFrame send(Broker broker, String body) throws IOException, GeneralSecurityException {
-        return call(
-                broker,
-                SEND_MESSAGE,
-                Map.of(
-                        "producerGroup", "p",
-                        "topic", TOPIC,
-                        "defaultTopic", "TBW102",
-                        "defaultTopicQueueNums", "1",
-                        "queueId", "0",
-                        "sysFlag", "0",
-                        "bornTimestamp", "1",
-                        "flag", "0"),
-                body);
+        return call(broker, SEND_MESSAGE, SEND_FIELDS, body);
     }
 }

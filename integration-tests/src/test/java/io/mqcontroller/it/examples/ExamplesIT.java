@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 @Tag("exclusive")
 @Tag("network")
 class ExamplesIT {
-    private static final int SPRING_RATE = Integer.getInteger("load.rate", 100);
+    /** Leaves headroom on two cores. */
+    private static final int SPRING_RATE = Integer.getInteger("load.rate", 40);
+
     private static final int JAVA_RATE = 5;
     /** Longer than the send timeout, so that each send of an event has its result. */
     private static final int WATCH_S = 20;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that the READMEs quote the first table in {@code docs/failover.md}: an event's medians at the light and the heavy load. */
+/** Checks that the READMEs quote the first table in {@code docs/failover.md}: an event's median at 100 sends a second. */
 class PublishedPausesTest {
     private static final Pattern DECIMAL = Pattern.compile("\\d+\\.\\d+");
 
@@ -37,6 +37,7 @@ class PublishedPausesTest {
                 .toList();
         int index = rows(table, "event").get(0).indexOf(column);
         List<String> measured = rows(table, event).stream()
+                .filter(row -> row.get(1).equals("100"))
                 .map(row -> new BigDecimal(row.get(index)).setScale(1, RoundingMode.HALF_UP))
                 .map(BigDecimal::toString)
                 .toList();

@@ -29,6 +29,7 @@ class TranslatedPagesTest {
             "applications.md",
             "brokers.md",
             "concepts.md",
+            "failover.md",
             "guarantees.md",
             "install.md",
             "maintenance.md",

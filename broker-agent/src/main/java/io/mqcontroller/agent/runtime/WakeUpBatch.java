@@ -6,8 +6,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the wake-ups of other threads that a series of tasks causes, so that each thread is woken once and finds all its work. A thread
- * switch costs more than a send's own work. For any thread.
+ * Collects the wake-ups of other threads that a series of tasks causes, so that each thread is woken once and finds all its work.
+ * For any thread.
  */
 @NullMarked
 public final class WakeUpBatch {

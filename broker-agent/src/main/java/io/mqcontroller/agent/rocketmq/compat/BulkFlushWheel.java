@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,10 +92,12 @@ public final class BulkFlushWheel extends TimerWheel {
 
     @Override
     public void flush() {
-        changedBlocks.forEach((from, change) -> {
+        Map<Integer, Long> flushed = new HashMap<>(changedBlocks);
+        for (int from : flushed.keySet()) {
             file.put(from, slots, from, Math.min(BLOCK_BYTES, slots.capacity() - from));
-            changedBlocks.remove(from, change);
-        });
+        }
         file.force();
+        // Last, because the kernel may drop pages whose sync has failed.
+        flushed.forEach(changedBlocks::remove);
     }
 }

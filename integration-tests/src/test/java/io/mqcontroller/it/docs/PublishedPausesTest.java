@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that the READMEs quote the first table in {@code docs/failover.md}: an event's median at 100 sends a second. */
+/** Checks that the READMEs quote the measurements in {@code docs/failover.md}: an event's median at 100 sends a second. */
 class PublishedPausesTest {
     private static final Pattern DECIMAL = Pattern.compile("\\d+\\.\\d+");
 
@@ -32,7 +32,7 @@ class PublishedPausesTest {
     void aRowOfTheReadmeHasTheMeasuredFigures(String event, String column, String english, String chinese)
             throws IOException {
         List<String> table = lines("docs/failover.md").stream()
-                .dropWhile(line -> !line.startsWith("| event |"))
+                .dropWhile(line -> !line.startsWith("| event | sends/s |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .toList();
         int index = rows(table, "event").get(0).indexOf(column);

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.runtime;
 
+import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
@@ -37,10 +38,11 @@ public final class WakeUpBatch {
     }
 
     public void release() {
-        for (Runnable wakeUp : deferred) {
-            if (deferred.remove(wakeUp)) {
-                wakeUp.run();
-            }
+        for (Iterator<Runnable> each = deferred.iterator(); each.hasNext(); ) {
+            Runnable wakeUp = each.next();
+            // First, so that an equal wake-up that is deferred meanwhile stays.
+            each.remove();
+            wakeUp.run();
         }
     }
 }

@@ -115,6 +115,7 @@ class SteadyCostIT extends ClusterScenario {
     }
 
     /** By thread, because one that exits takes its count with it. */
+    @SuppressWarnings("BanJNDI") // The address comes from the test's own broker.
     private static Map<Long, Long> allocatedBytes(Broker broker) throws IOException, AttachNotSupportedException {
         VirtualMachine jvm =
                 VirtualMachine.attach(Long.toString(broker.process().pid()));

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.NoSuchElementException;
@@ -77,6 +78,11 @@ public final class AnswerGate {
         try {
             if (pipeline.get(NettyRemotingServer.TLS_HANDLER_NAME) != null) {
                 pipeline.addAfter(encoder.executor(), encoder.name(), "mqagent-ticket", new TlsCheck());
+                // Encrypted responses have had their last check, so they may share a system call.
+                pipeline.addFirst(
+                        "mqagent-flush-joiner",
+                        new FlushConsolidationHandler(
+                                FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
             } else {
                 pipeline.addFirst("mqagent-answer-writer", new AnswerWriter(writes));
                 // A response must pass that handler before it takes the bypass.
@@ -86,8 +92,8 @@ public final class AnswerGate {
                         CallsInFlight.NAME,
                         "mqagent-codec-bypass",
                         new CodecBypass(encoder));
+                pipeline.addFirst("mqagent-packet-joiner", new PacketJoiner());
             }
-            pipeline.addFirst("mqagent-packet-joiner", new PacketJoiner());
             return true;
         } catch (NoSuchElementException closed) {
             return false;

@@ -12,6 +12,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -32,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.remoting.netty.NettyEncoder;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -114,24 +116,60 @@ class AnswerGateTest {
         Channel channel = broker.accepted.join();
         List<Boolean> noDelay = new CopyOnWriteArrayList<>();
 
+        channel.eventLoop()
+                .execute(() -> respondThriceAndRevokeBeforeTheLast(
+                        channel, () -> noDelay.add(channel.config().getOption(ChannelOption.TCP_NODELAY))));
+
+        assertOnlyTheLastOfThreeFails();
+        assertEquals(false, noDelay.get(1));
+        await().until(() -> channel.config().getOption(ChannelOption.TCP_NODELAY));
+    }
+
+    @Test
+    void withTlsEachAnswerOfABurstIsCheckedAndAllShareOneFlush() throws Exception {
+        Channel channel = broker.accepted.join();
+        channel.pipeline().addFirst(NettyRemotingServer.TLS_HANDLER_NAME, new ChannelOutboundHandlerAdapter());
+        send(1);
+        assertEquals(1, answer().getOpaque());
+        CountDownLatch encoded = new CountDownLatch(1);
+        AtomicInteger flushes = new AtomicInteger();
         channel.eventLoop().execute(() -> {
-            for (int i = 0; i < 3; i++) {
-                RemotingCommand stored = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-                stored.setSerializeTypeCurrentRPC(SerializeType.ROCKETMQ);
-                gate.guard(channel.pipeline().firstContext(), 4, stored, stored);
-                if (i == 2) {
-                    permit.revoke();
+            channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+                @Override
+                public void flush(ChannelHandlerContext ctx) {
+                    flushes.incrementAndGet();
+                    ctx.flush();
                 }
-                channel.writeAndFlush(stored);
-                noDelay.add(channel.config().getOption(ChannelOption.TCP_NODELAY));
-            }
+            });
+            pass(encoded);
         });
 
+        codecs.execute(() -> {
+            respondThriceAndRevokeBeforeTheLast(channel, () -> {});
+            encoded.countDown();
+        });
+
+        assertOnlyTheLastOfThreeFails();
+        assertEquals(1, flushes.get());
+    }
+
+    private void respondThriceAndRevokeBeforeTheLast(Channel channel, Runnable afterEach) {
+        for (int i = 0; i < 3; i++) {
+            RemotingCommand stored = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+            stored.setSerializeTypeCurrentRPC(SerializeType.ROCKETMQ);
+            gate.guard(channel.pipeline().firstContext(), 4, stored, stored);
+            if (i == 2) {
+                permit.revoke();
+            }
+            channel.writeAndFlush(stored);
+            afterEach.run();
+        }
+    }
+
+    private void assertOnlyTheLastOfThreeFails() throws Exception {
         assertEquals(ResponseCode.SUCCESS, answer().getCode());
         assertEquals(ResponseCode.SUCCESS, answer().getCode());
         assertEquals(ResponseCode.SYSTEM_ERROR, answer().getCode());
-        assertEquals(false, noDelay.get(1));
-        await().until(() -> channel.config().getOption(ChannelOption.TCP_NODELAY));
     }
 
     @Test

@@ -31,7 +31,10 @@ final class KnownChecksums {
 
     /** @param from where a whole block begins; all blocks are in one file */
     void remember(long from, List<Integer> checksums) throws IOException {
-        Files.createDirectories(folder);
+        // For an existing directory, the JDK would throw and catch an exception.
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
         ByteBuffer bytes = ByteBuffer.allocate(checksums.size() * Integer.BYTES);
         checksums.forEach(bytes::putInt);
         try (RandomAccessFile file = new RandomAccessFile(fileOf(from), "rw")) {

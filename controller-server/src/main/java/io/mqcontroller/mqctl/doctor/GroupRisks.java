@@ -176,7 +176,8 @@ final class GroupRisks {
                 replicas.stream().allMatch(means -> means.contains("masterAddress") || means.contains("masterService"));
         String lostMachine = moves ? "until they reconnect to the master's address" : "for about 30 s";
         String found = "default clients pause " + (kills ? "for a few seconds" : lostMachine) + " after a hang, and "
-                + lostMachine + " after a lost machine" + (moves ? "" : ", which masterAddress shortens");
+                + lostMachine + " after a lost machine"
+                + (moves ? "" : ", or a minute if it ran their name server; masterAddress shortens that");
         add(
                 group,
                 kills

@@ -47,7 +47,7 @@ class GroupRisksTest {
 
         group.getReplicasBuilder(1).getDurabilityBuilder().setClientFailover(0, "killFrozenBroker");
         assertTrue(findings(group).get(1).isWell());
-        assertTrue(findings(group).get(1).found().endsWith("30 s after a lost machine, which masterAddress shortens"));
+        assertTrue(findings(group).get(1).found().contains("30 s after a lost machine, or a minute if it ran"));
 
         group.getReplicasBuilder(1).getDurabilityBuilder().addClientFailover("masterAddress");
         assertTrue(findings(group).get(1).found().endsWith("master's address after a lost machine"));

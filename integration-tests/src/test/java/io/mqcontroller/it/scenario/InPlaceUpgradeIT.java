@@ -9,7 +9,6 @@ import io.mqcontroller.it.process.Folders;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** "From a master and its slave" of docs/upgrade.md and its rollback, by the letter, under a producer and a consumer. */
@@ -17,7 +16,6 @@ class InPlaceUpgradeIT extends UpgradeScenario {
     private Traffic traffic;
 
     @Test
-    @Tag("extended")
     void aPairGetsControllersAndGivesThemUp() {
         migrateAndRollBack(Checkout.NEWEST_RELEASE);
     }

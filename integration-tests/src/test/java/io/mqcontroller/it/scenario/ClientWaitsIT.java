@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that no client waits for a broker that cannot help it, in a group with the recommended settings. */
 @NullMarked
+@Tag("exclusive") // A lock has 0.8 s, and a master that is starved of CPU time rightly evicts no slave.
 class ClientWaitsIT extends ClusterScenario {
     private static final int UPDATE_TOPIC = 17;
     private static final int ALL_TOPICS = 21;

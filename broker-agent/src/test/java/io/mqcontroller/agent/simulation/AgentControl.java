@@ -161,6 +161,9 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
 
         @Override
         public void answered(long request, ControllerAnswer answer) {
+            if (agent.status().state() == AgentState.IDENTIFIED && answer instanceof ControllerAnswer.Group reply) {
+                broker.onRegistered(reply.group());
+            }
             step(new AgentEvent.Answered(number, request, answer));
             Long sentUs = heartbeatsSentUs.remove(request);
             if (sentUs != null && answer instanceof ControllerAnswer.Heartbeat heartbeat && heartbeat.leaseMs() > 0) {

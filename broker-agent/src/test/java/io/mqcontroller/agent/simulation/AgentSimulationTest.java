@@ -124,7 +124,7 @@ class AgentSimulationTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {2_700_100_208L, 2_700_100_344L})
+    @ValueSource(longs = {2_700_100_208L, 2_700_100_344L, 2_700_302_509L})
     void aSlaveThatLosesItsStoreWhileItJoinsIsNotElected(long seed) {
         staysSafeOverAGroupsLifecycle(seed);
     }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.simulation;
 
+import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.controller.decide.Candidates;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.LivenessView;
@@ -72,6 +73,24 @@ final class Lifecycle {
             simulation.time().after(POLL_US, () -> replaceWhenOutOfSync(broker, life, replacement));
             return;
         }
+        broker.atNextRegistration(group -> checkStoreOfMember(broker, group));
+        startWithAnotherStore(broker, replacement);
+    }
+
+    /**
+     * Models {@code StoreParts}, which lets no broker start on another group's log. Other replicas skip that check here, so that
+     * alignment and admission must reject their logs. But a slave can be admitted just after its crash, and an election does not
+     * compare the content of a member's log.
+     */
+    private void checkStoreOfMember(SimBroker broker, GroupView group) {
+        if (broker.log().isForeign() && group.syncStateSet().members().contains(broker.brokerId())) {
+            simulation.note(broker.name, "rejects its foreign log");
+            broker.crash();
+            startWithAnotherStore(broker, BrokerLog::wipe);
+        }
+    }
+
+    private void startWithAnotherStore(SimBroker broker, Consumer<BrokerLog> replacement) {
         simulation.note(broker.name, "gets another store");
         replacement.accept(broker.log());
         simulation.invariants().onStoreReplaced(broker);

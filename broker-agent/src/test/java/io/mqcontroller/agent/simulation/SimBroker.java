@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.AgentSettings;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.simulation.invariant.Broker;
@@ -39,6 +40,7 @@ final class SimBroker extends SimProcess implements Broker {
     private boolean tailKept;
     private int minimum;
     private boolean changesMetadata;
+    private Consumer<GroupView> atRegistration = view -> {};
 
     // The fields from here on belong to one life of the process.
     private BrokerControl control;
@@ -127,6 +129,16 @@ final class SimBroker extends SimProcess implements Broker {
         }
         control.begin();
         flushLater();
+    }
+
+    /** Runs the action once, before the agent receives the response. */
+    void atNextRegistration(Consumer<GroupView> action) {
+        atRegistration = action;
+    }
+
+    void onRegistered(GroupView view) {
+        atRegistration.accept(view);
+        atRegistration = later -> {};
     }
 
     private void flushLater() {

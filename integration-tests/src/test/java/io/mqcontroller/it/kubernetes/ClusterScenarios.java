@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.check.Headroom;
 import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
 import io.mqcontroller.it.delivery.Check;
 import io.mqcontroller.it.delivery.DeliveryChecker;
@@ -17,6 +18,7 @@ import io.mqcontroller.it.delivery.MessageKind;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.grpc.GrpcApplication;
 import io.mqcontroller.it.kubernetes.HelmRelease.Pod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -238,6 +240,7 @@ abstract class ClusterScenarios {
 
     /** No plain synchronous send may fail. The client retries other kinds less or not at all, so their failures are only reported. */
     final void planned(String name, Runnable event) {
+        Headroom headroom = Headroom.await(Duration.ofSeconds(20));
         long sinceMs = System.currentTimeMillis();
         measure(name, event);
         assertEquals(
@@ -247,7 +250,8 @@ abstract class ClusterScenarios {
                         .filter(send -> send.endMs() >= sinceMs
                                 && !send.isAcknowledged()
                                 && MessageKind.of(send.key()) == MessageKind.SYNC)
-                        .toList());
+                        .toList(),
+                "before the event, the CPU was " + Math.round(100 * headroom.busyShare()) + "% busy");
     }
 
     /** The figures cover the time until every Pod is ready again. */

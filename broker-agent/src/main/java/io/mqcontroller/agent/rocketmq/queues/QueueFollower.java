@@ -51,7 +51,7 @@ final class QueueFollower {
     private long catchUpTarget = NO_TARGET;
 
     private long comparedMark = SlaveComparisons.NO_MARK;
-    private boolean tookOverEnds;
+    private boolean checkpointOutdated;
     private long repairRetryMs = RETRY_MS;
     private volatile long completed;
     private volatile boolean served;
@@ -236,10 +236,10 @@ final class QueueFollower {
             Optional<String> left = rebuild(batch, i == 0 ? first : refreshed(first, batch));
             unrepaired = unrepaired.or(() -> left);
         }
-        if (tookOverEnds) {
-            // The commit log cannot restore them.
+        if (checkpointOutdated) {
+            // Before this slave is fit: a start would not miss rebuilt entries that precede the checkpoint's position.
             maintenance.checkpoints().update();
-            tookOverEnds = false;
+            checkpointOutdated = false;
         }
         return unrepaired;
     }
@@ -285,8 +285,7 @@ final class QueueFollower {
         }
         problem = cause.get() + "; it is being rebuilt";
         LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
-        tookOverEnds |= batch.values().stream()
-                .anyMatch(state -> state.first() > 0 || state.beginsBefore(comparison.commonBegin()));
+        checkpointOutdated = true;
         String obstacle =
                 repair.rebuild(batch, with.source(), comparison, loop::isEnded).orElse("the rebuild did not fix it");
         return firstDifference(batch, with).map(difference -> difference + "; " + obstacle);

@@ -90,6 +90,22 @@ class AbsentQueuesTest {
     }
 
     @Test
+    void aQueueThatIsLostRightAfterItsRebuildFromTheMasterIsRestored() throws Exception {
+        send(BUSY, 12, StoreReplica.FILE_BYTES / 2);
+        group.check();
+        group.stop(second);
+        lose(second, "consumequeue/t");
+        lose(second, "queueCheckpoint");
+        group.join(second, false);
+        group.killAll();
+        lose(second, "consumequeue/t");
+
+        group.startAll(second);
+
+        assertEquals(40, second.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    @Test
     void aNewSlavesQueueThatIsTornWithinItsPaddingIsRebuilt() throws Exception {
         group.expire(List.of(first, second));
         StoreReplica fresh = group.newReplica(Storage.FILES);

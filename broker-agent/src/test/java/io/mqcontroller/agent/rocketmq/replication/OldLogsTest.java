@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import static io.mqcontroller.agent.rocketmq.replication.StoreReplica.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -200,6 +201,15 @@ class OldLogsTest extends StoreScenario {
             master.write("under epoch " + epoch, 1);
         }
         slave.follow(master, 1_010);
+        // Each epoch rewrites a file under a lock that all tests in this JVM share, so every step gets its own wait.
+        long end = master.ranges().end();
+        while (slave.ranges().end() < end) {
+            long copied = slave.ranges().end();
+            within("the slave copies beyond " + copied).until(() -> {
+                slave.roles().connectNow();
+                return slave.ranges().end() > copied;
+            });
+        }
         slave.awaitAllOf(master);
         slave.assertSameAs(master);
     }

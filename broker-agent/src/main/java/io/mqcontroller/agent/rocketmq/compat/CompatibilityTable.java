@@ -119,6 +119,7 @@ public final class CompatibilityTable {
                 "store/queue/AbstractConsumeQueueStore",
                 "queueOffsetOperator",
                 type("store/queue/QueueOffsetOperator")),
+        PREALLOCATED_FILES("store/AllocateMappedFileService", "requestTable", "Ljava/util/concurrent/ConcurrentMap;"),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),

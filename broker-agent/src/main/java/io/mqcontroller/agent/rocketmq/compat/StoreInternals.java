@@ -192,6 +192,13 @@ public final class StoreInternals {
         call(Hidden.PUT_GROUP, groups, group);
     }
 
+    /** The paths of the commit log's files that RocketMQ has created in advance, or is about to create. */
+    @SuppressWarnings("unchecked") // The generic type of the field.
+    public static List<String> preallocatedFiles(DefaultMessageStore store) {
+        return List.copyOf(
+                ((Map<String, ?>) get(Hidden.PREALLOCATED_FILES, store.getAllocateMappedFileService())).keySet());
+    }
+
     /** Empty for a queue in RocksDB. */
     public static Optional<MappedFileQueue> filesOf(ConsumeQueueInterface queue) {
         if (queue instanceof BatchConsumeQueue batches) {

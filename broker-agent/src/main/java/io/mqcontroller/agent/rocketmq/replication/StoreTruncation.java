@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.logfile.MappedFile;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -40,6 +41,7 @@ public final class StoreTruncation {
             residue.erase();
             if (end == 0) {
                 removeEmptyFile(store);
+                removePreallocatedFiles(store);
             }
         } catch (IOException | RocksDBException e) {
             throw new IllegalStateException("the commit log could not be truncated at " + end + ": " + e, e);
@@ -63,6 +65,19 @@ public final class StoreTruncation {
             dropped.delete();
         } finally {
             DispatcherLoop.takeOver(store);
+        }
+    }
+
+    /** The master's log may begin behind them. The recovery after a crash would then take such a file for the end of the log. */
+    private static void removePreallocatedFiles(DefaultMessageStore store) throws IOException {
+        int fileBytes = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
+        for (String path : StoreInternals.preallocatedFiles(store)) {
+            // Claimed first, or RocketMQ could later append to the deleted file. As its own successor, it requests no
+            // other.
+            MappedFile file = store.getAllocateMappedFileService().putRequestAndReturnMappedFile(path, path, fileBytes);
+            if (file == null || !file.destroy(0)) {
+                throw new IOException("the unused file " + path + " cannot be deleted; check the disk");
+            }
         }
     }
 

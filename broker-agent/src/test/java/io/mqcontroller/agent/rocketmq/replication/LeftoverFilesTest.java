@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that no file which RocketMQ leaves behind changes what a store delivers, or keeps it from starting. */
 @Tag("stores")
@@ -90,6 +91,30 @@ class LeftoverFilesTest {
         addEmptyFile(group.master().folder().resolve("compaction/compactionLog/t/0"), StoreReplica.FILE_BYTES);
 
         restartAndSend();
+    }
+
+    /** RocketMQ has created the slave's next file in advance, and the master's log now begins behind it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSlaveThatRestartedItsReplicationKeepsItsNewLog(boolean killed) throws Exception {
+        StoreReplica master = group.master();
+        StoreReplica slave = group.newReplica(Storage.FILES);
+        group.join(slave, false);
+        group.check();
+        group.cutOff(slave);
+        group.expire(List.of(master));
+        group.expire(List.of(master));
+        group.follow(slave);
+        createAndSend(Kind.SIMPLE, 3, 10);
+
+        if (killed) {
+            group.killAll();
+            group.startAll(slave);
+        } else {
+            group.restartAll(slave);
+        }
+
+        assertEquals(master.store().getMinPhyOffset(), slave.store().getMinPhyOffset());
     }
 
     private static void addEmptyFile(Path directory, int fileBytes) throws Exception {

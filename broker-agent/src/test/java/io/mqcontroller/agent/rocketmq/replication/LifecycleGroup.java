@@ -352,7 +352,13 @@ final class LifecycleGroup implements AutoCloseable {
         follow(replica);
     }
 
-    private void follow(StoreReplica replica) throws Exception {
+    /** The slave keeps running, but copies nothing until it {@linkplain #follow follows} again. */
+    void cutOff(StoreReplica slave) throws Exception {
+        slaves.remove(slave);
+        slave.disconnect();
+    }
+
+    void follow(StoreReplica replica) throws Exception {
         replica.follow(master, epoch);
         slaves.add(replica);
     }

@@ -237,7 +237,7 @@ final class QueueFollower {
             unrepaired = unrepaired.or(() -> left);
         }
         if (checkpointOutdated) {
-            // Before this slave is fit: a start would not miss rebuilt entries that precede the checkpoint's position.
+            // Before this slave is fit: with the old checkpoint, a start would not notice the loss of rebuilt entries.
             maintenance.checkpoints().update();
             checkpointOutdated = false;
         }

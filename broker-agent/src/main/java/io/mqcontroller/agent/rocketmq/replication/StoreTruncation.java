@@ -72,8 +72,8 @@ public final class StoreTruncation {
     private static void removePreallocatedFiles(DefaultMessageStore store) throws IOException {
         int fileBytes = store.getMessageStoreConfig().getMappedFileSizeCommitLog();
         for (String path : StoreInternals.preallocatedFiles(store)) {
-            // Claimed first, or RocketMQ could later append to the deleted file. As its own successor, it requests no
-            // other.
+            // Claimed first, or RocketMQ could later append to the deleted file.
+            // The second path is the file to create next; repeating the first one requests none.
             MappedFile file = store.getAllocateMappedFileService().putRequestAndReturnMappedFile(path, path, fileBytes);
             if (file == null || !file.destroy(0)) {
                 throw new IOException("the unused file " + path + " cannot be deleted; check the disk");

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -30,6 +31,8 @@ final class QueueCheckpointWriter {
     private final Set<QueueId> changed = new HashSet<>();
     private final FollowerLoop loop =
             new FollowerLoop("mqagent-queue-checkpoint", "the checkpoint of queues", PERIOD_MS);
+    private final AtomicLong rebuilds = new AtomicLong();
+    private volatile long coveredRebuilds;
     private long writtenAtWallMs;
     private boolean running;
     private long syncedUntil;
@@ -77,8 +80,22 @@ final class QueueCheckpointWriter {
         }
     }
 
+    /** Does not block: a promotion may finish a rebuild, and a large rebuild has many batches. */
+    void onRebuilt() {
+        rebuilds.incrementAndGet();
+    }
+
+    /** To be called before a slave counts as fit. With the old checkpoint, a start would not notice the loss of rebuilt entries. */
+    void updateIfRebuilt() {
+        if (coveredRebuilds < rebuilds.get()) {
+            update();
+        }
+    }
+
     synchronized void update() {
+        long before = rebuilds.get();
         writeOrRemove(QueueCheckpoint.OPEN);
+        coveredRebuilds = before;
     }
 
     /** Does not block. */

@@ -51,7 +51,6 @@ final class QueueFollower {
     private long catchUpTarget = NO_TARGET;
 
     private long comparedMark = SlaveComparisons.NO_MARK;
-    private boolean checkpointOutdated;
     private long repairRetryMs = RETRY_MS;
     private volatile long completed;
     private volatile boolean served;
@@ -137,6 +136,7 @@ final class QueueFollower {
         Optional<AdminQueues.Status> status = problem.isEmpty() ? Optional.empty() : admin.status();
         if (status.isEmpty()) {
             maintenance.finishRebuild(loop::isEnded);
+            maintenance.checkpoints().updateIfRebuilt();
             maintenance.adopt(List.of(), Long.MAX_VALUE, loop::isEnded);
             problem = "";
             completed = request;
@@ -236,11 +236,7 @@ final class QueueFollower {
             Optional<String> left = rebuild(batch, i == 0 ? first : refreshed(first, batch));
             unrepaired = unrepaired.or(() -> left);
         }
-        if (checkpointOutdated) {
-            // Before this slave is fit: with the old checkpoint, a start would not notice the loss of rebuilt entries.
-            maintenance.checkpoints().update();
-            checkpointOutdated = false;
-        }
+        maintenance.checkpoints().updateIfRebuilt();
         return unrepaired;
     }
 
@@ -285,7 +281,6 @@ final class QueueFollower {
         }
         problem = cause.get() + "; it is being rebuilt";
         LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
-        checkpointOutdated = true;
         String obstacle =
                 repair.rebuild(batch, with.source(), comparison, loop::isEnded).orElse("the rebuild did not fix it");
         return firstDifference(batch, with).map(difference -> difference + "; " + obstacle);

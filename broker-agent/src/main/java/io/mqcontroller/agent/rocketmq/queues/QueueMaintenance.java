@@ -46,8 +46,8 @@ final class QueueMaintenance {
         this.queues = queues;
         this.dispatcher = dispatcher;
         entries = new EntryRepair(store, queues);
-        rebuild = new QueueRebuild(store, queues, dispatcher);
         checkpoints = new QueueCheckpointWriter(store, queues, dispatcher);
+        rebuild = new QueueRebuild(store, queues, dispatcher, checkpoints::onRebuilt);
         unsynced = new UnsyncedEntries(store, queues, entries, checkpoints.file());
     }
 

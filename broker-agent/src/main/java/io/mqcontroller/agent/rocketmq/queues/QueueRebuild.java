@@ -26,14 +26,16 @@ final class QueueRebuild {
     private final DefaultMessageStore store;
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
+    private final Runnable onFinished;
     private final Path plan;
     private final AtomicLong steps = new AtomicLong();
     private volatile boolean closing;
 
-    QueueRebuild(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher) {
+    QueueRebuild(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher, Runnable onFinished) {
         this.store = store;
         this.queues = queues;
         this.dispatcher = dispatcher;
+        this.onFinished = onFinished;
         plan = Path.of(store.getMessageStoreConfig().getStorePathRootDir(), PLAN);
     }
 
@@ -89,6 +91,7 @@ final class QueueRebuild {
             }
             dispatcher.whilePaused(() -> rebuild(in));
         }
+        onFinished.run();
         Files.delete(plan);
         FileSync.sync(plan.getParent());
     }

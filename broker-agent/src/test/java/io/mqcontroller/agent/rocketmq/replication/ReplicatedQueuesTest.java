@@ -11,6 +11,8 @@ import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.proto.files.FileSync;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -275,7 +277,6 @@ class ReplicatedQueuesTest {
         assertEquals(1, slave.store().getMessage("g", "t", 0, 2, 1, null).getMessageCount());
     }
 
-    /** The bytes are those of format 1: queue 0 of t ends at 7, and all its messages have expired. */
     @Test
     void aRebuildThatACrashHasInterruptedIsFinishedBeforeAPromotion() throws Exception {
         begin(Set.of());
@@ -283,19 +284,42 @@ class ReplicatedQueuesTest {
         group.expire(List.of(group.master()));
         group.followUnchecked(slave, Set.of(QueueMutant.NO_COMPARISON));
         group.stop(slave);
-        Path plan = slave.folder().resolve("queueRebuild");
-        String expiredAt7 = "0000000000000007" + "ffffffffffffffff";
-        Files.write(
-                plan,
-                HexFormat.of()
-                        .parseHex("00000001" + "0000000000000000" + "00000001" + "000174" + "00000000" + "00"
-                                + expiredAt7.repeat(2) + "00"));
+        Path plan = leavePlanOnSlave();
 
         slave.restart(true);
         slave.lead(2, Set.of(slave.id()));
 
         assertEquals(7, slave.store().getMaxOffsetInQueue("t", 0));
         assertFalse(Files.exists(plan));
+    }
+
+    @Test
+    void aQueueThatIsLostRightAfterAResumedRebuildIsRestored() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.SIMPLE, FIRST, 7);
+        group.expire(List.of(group.master()));
+        group.followUnchecked(slave, Set.of(QueueMutant.NO_COMPARISON));
+        leavePlanOnSlave();
+        StoreReplica.within("the slave has compared").until(slave.queues().compareNow()::getAsBoolean);
+        slave.kill();
+        UtilAll.deleteFile(slave.folder().resolve("consumequeue/t").toFile());
+
+        slave.restart(true);
+        slave.lead(2, Set.of(slave.id()));
+
+        assertEquals(7, slave.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    /** As an interrupted rebuild does. The bytes are those of format 1: queue 0 of t ends at 7, and all its messages have expired. */
+    private Path leavePlanOnSlave() throws IOException {
+        Path plan = slave.folder().resolve("queueRebuild");
+        String expiredAt7 = "0000000000000007" + "ffffffffffffffff";
+        FileSync.replace(
+                plan,
+                HexFormat.of()
+                        .parseHex("00000001" + "0000000000000000" + "00000001" + "000174" + "00000000" + "00"
+                                + expiredAt7.repeat(2) + "00"));
+        return plan;
     }
 
     @Test

@@ -20,7 +20,6 @@ import io.mqcontroller.agent.store.Finding;
 import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.proto.config.StoreFiles;
-import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -34,7 +33,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -254,14 +252,11 @@ public final class StoreReplica implements AutoCloseable {
         for (String name : List.of("queueCheckpoint", "checkpoint")) {
             before.put(folder.resolve(name), Files.readAllBytes(folder.resolve(name)));
         }
-        List<File> logFiles = List.of(
-                Objects.requireNonNullElse(folder.resolve("commitlog").toFile().listFiles(), new File[0]));
+        List<Path> logFiles = StoreFiles.list(folder.resolve("commitlog"), StoreFiles::isSegment);
         int fileBytes = store().getMessageStoreConfig().getMappedFileSizeCommitLog();
         close();
         // Only a graceful stop deletes the files that RocketMQ has created in advance.
-        logFiles.stream()
-                .filter(file -> !file.exists())
-                .forEach(file -> before.put(file.toPath(), new byte[fileBytes]));
+        logFiles.stream().filter(Files::notExists).forEach(file -> before.put(file, new byte[fileBytes]));
         for (Map.Entry<Path, byte[]> file : before.entrySet()) {
             Files.write(file.getKey(), file.getValue());
         }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads the files of a commit log or a consume queue, which are named after their first offsets. */
 @NullMarked
-record Segments(NavigableMap<Long, Path> files) {
-    static Segments in(List<Path> directories) {
+public record Segments(NavigableMap<Long, Path> files) {
+    public static Segments in(List<Path> directories) {
         NavigableMap<Long, Path> files = new TreeMap<>();
         for (Path directory : directories) {
             for (Path file : StoreFiles.list(directory, StoreFiles::isSegment)) {
@@ -57,7 +57,7 @@ record Segments(NavigableMap<Long, Path> files) {
     }
 
     /** Each message begins with its length, and a new file is full of zeros. */
-    boolean hasMessageAt(long offset) throws IOException {
+    public boolean hasMessageAt(long offset) throws IOException {
         return read(offset, Integer.BYTES).getInt() != 0;
     }
 

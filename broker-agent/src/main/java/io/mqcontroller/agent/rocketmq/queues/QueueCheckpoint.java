@@ -59,6 +59,12 @@ record QueueCheckpoint(
         FileSync.replace(file, blocks.toByteArray());
     }
 
+    /** Whether the queues had messages, but none before this position. */
+    boolean beginsAtOrAfter(long position) {
+        return states.values().stream().anyMatch(state -> state.beginsBefore(Long.MAX_VALUE))
+                && states.values().stream().noneMatch(state -> state.beginsBefore(position));
+    }
+
     /** Whether the store was used since by a broker that keeps no checkpoint. That broker recorded no deletions either. */
     boolean isOutdated(long logEnd, long lastMessageWallMs) {
         return logEnd > closedAt || (closedAt == OPEN && lastMessageWallMs > writtenAtWallMs + MAX_AGE_MS);

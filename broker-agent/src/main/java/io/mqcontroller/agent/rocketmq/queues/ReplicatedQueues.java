@@ -83,6 +83,13 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     public static void addTo(DefaultMessageStore store, QueueHost host) {
         ReplicatedQueues added = new ReplicatedQueues(store, host);
         try {
+            UnusedLogFiles.delete(
+                    store.getMessageStoreConfig(),
+                    added.maintenance.checkpoints().file());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the first files of the commit log cannot be checked: " + e, e);
+        }
+        try {
             MistypedQueues.setAside(store, added.queues);
         } catch (Exception e) {
             throw new IllegalStateException("queues of the wrong type could not be set aside: " + e, e);

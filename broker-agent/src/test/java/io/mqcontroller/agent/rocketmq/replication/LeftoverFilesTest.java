@@ -117,6 +117,46 @@ class LeftoverFilesTest {
         assertEquals(master.store().getMinPhyOffset(), slave.store().getMinPhyOffset());
     }
 
+    /** Release 0.5.0 left that file when it was killed. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aStoreOpensWholeWithAnUnusedFileBeforeItsLog(int distanceInFiles) throws Exception {
+        StoreReplica master = group.master();
+        group.expire(List.of(master));
+        group.expire(List.of(master));
+        createAndSend(Kind.SIMPLE, 3, 10);
+        long begin = store.getMinPhyOffset();
+        master.queues().checkpoint();
+        group.killAll();
+        clearLogFile(master, begin - (long) distanceInFiles * StoreReplica.FILE_BYTES);
+
+        group.startAll(master);
+        group.restartAll(master);
+
+        assertEquals(begin, master.store().getMinPhyOffset());
+        assertEquals(3, master.store().getMaxOffsetInQueue(QUEUE.topic(), QUEUE.number()));
+    }
+
+    @Test
+    void aFirstFileThatHasLostItsMessagesIsNotTakenForAnExpiredOne() throws Exception {
+        StoreReplica slave = group.newReplica(Storage.FILES);
+        group.join(slave, false);
+        createAndSend(Kind.SIMPLE, 3, StoreReplica.FILE_BYTES / 2);
+        group.stop(slave);
+        clearLogFile(slave, 0);
+
+        group.join(slave, false);
+
+        slave.awaitAllOf(group.master());
+        assertEquals(0, slave.store().getMinPhyOffset());
+    }
+
+    private static void clearLogFile(StoreReplica replica, long offset) throws Exception {
+        Files.write(
+                replica.folder().resolve("commitlog").resolve(UtilAll.offset2FileName(offset)),
+                new byte[StoreReplica.FILE_BYTES]);
+    }
+
     private static void addEmptyFile(Path directory, int fileBytes) throws Exception {
         Files.write(directory.resolve(UtilAll.offset2FileName(fileBytes)), new byte[fileBytes]);
     }

@@ -37,10 +37,10 @@ final class EntryRepair {
         return id.topic().equals(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC);
     }
 
-    /** Corrects the entries of this message of which a part was lost. */
-    void correctTorn(DispatchRequest message) throws IOException {
+    /** Corrects the entries of this message. A lost page has zeros in their place, or the entries of messages that an earlier crash lost. */
+    void correct(DispatchRequest message) throws IOException {
         for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
-            correct(entry.getKey(), entry.getValue(), message.getStoreTimestamp(), true);
+            correct(entry.getKey(), entry.getValue(), message.getStoreTimestamp());
         }
     }
 
@@ -51,7 +51,7 @@ final class EntryRepair {
                 message.map(found -> queues.entriesOf(found).get(id)).orElse(null);
         return derived != null
                 && derived.offset() == offset
-                && correct(id, derived, message.orElseThrow().getStoreTimestamp(), false);
+                && correct(id, derived, message.orElseThrow().getStoreTimestamp());
     }
 
     /** Whether the message at this position belongs at this offset, and the entry there does not describe it. */
@@ -66,7 +66,7 @@ final class EntryRepair {
                 .isPresent();
     }
 
-    private boolean correct(QueueId id, QueueEntry derived, long storedAtWallMs, boolean onlyTorn) throws IOException {
+    private boolean correct(QueueId id, QueueEntry derived, long storedAtWallMs) throws IOException {
         ConsumeQueueInterface queue = queues.listed(id);
         if (derived.offset() >= StoreQueues.end(queue)
                 || matches(id, queue.get(derived.offset()), derived, storedAtWallMs)) {
@@ -74,7 +74,7 @@ final class EntryRepair {
         }
         Optional<QueueFiles.Slot> slot = QueueFiles.of(queue)
                 .flatMap(files -> files.slotOf(derived.offset()))
-                .filter(found -> isPlaceOf(id, derived, found, onlyTorn));
+                .filter(found -> isPlaceOf(id, derived, found));
         if (slot.isPresent()) {
             slot.get().overwrite(derived.position(), derived.size(), derived.tagsCode());
             queues.onOverwritten(queue);
@@ -101,18 +101,23 @@ final class EntryRepair {
                 || (holdsDueTimes(id) && unit.getTagsCode() >= storedAtWallMs);
     }
 
-    /** False for padding, and for the entry of another message: the queue may have been deleted and created again. */
-    private boolean isPlaceOf(QueueId id, QueueEntry derived, QueueFiles.Slot slot, boolean onlyTorn) {
-        if (slot.size() > 0 && !queues.isMessageSize(slot.size())) {
-            return false;
-        }
-        boolean onlyLostBits = (slot.position() & ~derived.position()) == 0;
+    private boolean isPlaceOf(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
         // RocketMQ keeps the position of the last entry in memory too, so that entry has to be appended again.
         return slot.position() == derived.position()
-                || ((onlyLostBits || !onlyTorn)
-                        && derived.nextOffset() < StoreQueues.end(queues.listed(id))
-                        && queues.derivedAt(id, slot.position())
-                                .filter(other -> other.offset() == derived.offset())
-                                .isEmpty());
+                ? !isPadding(slot)
+                : derived.nextOffset() < StoreQueues.end(queues.listed(id)) && hasWrongPosition(id, derived, slot);
+    }
+
+    /** False for padding, and for another message with this offset: the queue may have been deleted and created again. */
+    boolean hasWrongPosition(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
+        return slot.position() != derived.position()
+                && !isPadding(slot)
+                && queues.derivedAt(id, slot.position())
+                        .filter(other -> other.offset() == derived.offset())
+                        .isEmpty();
+    }
+
+    private boolean isPadding(QueueFiles.Slot slot) {
+        return slot.size() > 0 && !queues.isMessageSize(slot.size());
     }
 }

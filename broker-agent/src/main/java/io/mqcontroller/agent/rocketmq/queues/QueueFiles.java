@@ -72,6 +72,12 @@ record QueueFiles(ConsumeQueueInterface queue, MappedFileQueue files) {
         return slotAt(files.getMaxOffset() - back * queue.getUnitSize());
     }
 
+    /** Removes the last entry, also from what RocketMQ keeps in memory. For a store that is starting. */
+    void dropLast() throws IOException {
+        fromEnd(1).orElseThrow().overwrite(0, 0, 0);
+        queue.recover();
+    }
+
     /** Whether this entry {@linkplain #fromEnd from the end} points before its predecessor. */
     boolean lostPosition(long back, IntPredicate isMessageSize) {
         return fromEnd(back)

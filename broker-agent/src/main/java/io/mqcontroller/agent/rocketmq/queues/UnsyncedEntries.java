@@ -12,6 +12,7 @@ import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.config.StorePathConfigHelper;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,7 +54,8 @@ final class UnsyncedEntries {
         }
         try {
             checkEnds();
-            repair.correctTorn(message);
+            dropWrongEnds(message);
+            repair.correct(message);
             checkedFrom = Math.min(checkedFrom, message.getCommitLogOffset());
             checkedUntil = message.getCommitLogOffset() + message.getMsgSize();
         } catch (IOException e) {
@@ -81,12 +83,12 @@ final class UnsyncedEntries {
             checkEnds();
             LogMessages log = new LogMessages(store);
             log.forEach(synced, Math.min(checkedFrom, logEnd), message -> {
-                repair.correctTorn(message);
                 if (checkpoint.isPresent()) {
                     truncateAtGap(message);
                 }
+                repair.correct(message);
             });
-            log.forEach(Math.max(synced, Math.max(checkedFrom, checkedUntil)), logEnd, repair::correctTorn);
+            log.forEach(Math.max(synced, Math.max(checkedFrom, checkedUntil)), logEnd, repair::correct);
             finished = true;
         }
         return Math.min(synced, logEnd);
@@ -137,8 +139,24 @@ final class UnsyncedEntries {
     /** If the last entry has lost its position, the messages that are dispatched again would count as new ones. */
     private void dropDisorderedEnd(QueueFiles files) throws IOException {
         if (files.lostPosition(1, queues::isMessageSize)) {
-            files.fromEnd(1).orElseThrow().overwrite(0, 0, 0);
-            files.queue().recover();
+            files.dropLast();
+        }
+    }
+
+    /** RocketMQ would take this message for a repetition of that entry. A first message replaces its queue anyway. */
+    private void dropWrongEnds(DispatchRequest message) throws IOException {
+        for (Map.Entry<QueueId, QueueEntry> entry : queues.entriesOf(message).entrySet()) {
+            ConsumeQueueInterface queue = queues.listed(entry.getKey());
+            QueueEntry derived = entry.getValue();
+            if (derived.offset() > 0 && derived.nextOffset() == StoreQueues.end(queue)) {
+                Optional<QueueFiles> files = QueueFiles.of(queue);
+                if (files.flatMap(found -> found.fromEnd(1))
+                        .filter(last -> repair.hasWrongPosition(entry.getKey(), derived, last))
+                        .isPresent()) {
+                    files.orElseThrow().dropLast();
+                    queues.onOverwritten(queue);
+                }
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,29 @@ class HiddenMessagesTest extends StoreScenario {
 
         messages.assertConsumedFrom(replica);
         assertEquals(Map.of(new QueueId("t", 0), 7L), replica.host().committed);
+    }
+
+    /** A lost page can bring back the entries of messages that an earlier power cut took from the log. They point anywhere. */
+    @ParameterizedTest(name = "moved by {0} bytes, followed by {1} intact entries")
+    @CsvSource({"-1001, 0", "-1001, 5", "1001, 0", "1001, 5"})
+    void entriesOfLostMessagesAreReplaced(int shift, int intact) throws Exception {
+        StoreReplica replica = leading();
+        messages.send(replica, "t", 100, 1);
+        TaggedMessages.awaitDispatch(replica);
+        replica.queues().checkpoint();
+        replica.kill();
+        Path file = queueFile(replica);
+        ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(file));
+        for (int offset = 50; offset < 60; offset++) {
+            int at = offset * ConsumeQueue.CQ_STORE_UNIT_SIZE;
+            entries.putLong(at, entries.getLong(at) + shift);
+        }
+        Arrays.fill(entries.array(), (60 + intact) * ConsumeQueue.CQ_STORE_UNIT_SIZE, entries.limit(), (byte) 0);
+        Files.write(file, entries.array());
+
+        replica.restart(true);
+
+        messages.assertConsumedFrom(replica);
     }
 
     @Test
@@ -124,8 +149,12 @@ class HiddenMessagesTest extends StoreScenario {
         return replica;
     }
 
+    private static Path queueFile(StoreReplica replica) {
+        return replica.folder().resolve("consumequeue/t/0").resolve("0".repeat(20));
+    }
+
     private static void zero(StoreReplica replica, int from, int bytes) throws IOException {
-        Path file = replica.folder().resolve("consumequeue/t/0").resolve("0".repeat(20));
+        Path file = queueFile(replica);
         byte[] entries = Files.readAllBytes(file);
         Arrays.fill(entries, from, from + bytes, (byte) 0);
         Files.write(file, entries);

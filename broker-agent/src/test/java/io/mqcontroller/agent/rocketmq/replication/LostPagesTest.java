@@ -38,6 +38,9 @@ class LostPagesTest extends StoreScenario {
     /** The derived files at the last sync, and at later moments. */
     private final List<Map<Path, byte[]>> versions = new ArrayList<>();
 
+    /** Messages of similar sizes let the entry of a lost message point at another message. */
+    private boolean similarSizes;
+
     static LongStream seeds() {
         long first = Long.getLong("seed", 0);
         return LongStream.range(first, first + Long.getLong("powerCuts", 2));
@@ -47,6 +50,7 @@ class LostPagesTest extends StoreScenario {
     @MethodSource("seeds")
     void consumersGetEveryMessageOfTheLog(long seed) throws Exception {
         Random random = new Random(seed);
+        similarSizes = seed % 4 >= 2;
         StoreReplica replica = new StoreReplica(folder, 1, replicas).with(config -> {
             config.setEnableConsumeQueueExt(seed % 2 == 1);
             config.setMappedFileSizeConsumeQueueExt(256 << 10);
@@ -58,7 +62,7 @@ class LostPagesTest extends StoreScenario {
         TaggedMessages.createTopics(replica, TOPICS);
         replica.restart(false);
         replica.lead(1, Set.of(1L));
-        for (int epoch = 2; epoch <= 3; epoch++) {
+        for (int epoch = 2; epoch <= 5; epoch++) {
             send(replica, random);
             syncQueues(replica.store());
             for (int i = 0; i < 6; i++) {
@@ -82,7 +86,7 @@ class LostPagesTest extends StoreScenario {
     private void send(StoreReplica replica, Random random) throws IOException {
         for (String topic : TOPICS) {
             // With large messages, the unsynced entries reach back further than RocketMQ's recovery.
-            messages.send(replica, topic, random.nextInt(40), 1 + random.nextInt(4_000));
+            messages.send(replica, topic, random.nextInt(40), similarSizes ? 2_000 : 1 + random.nextInt(4_000));
         }
         TaggedMessages.awaitDispatch(replica);
         versions.add(derivedFiles());

@@ -32,6 +32,9 @@ final class ReplicaLife {
     /** Host from which its heartbeats came to this member, or "". */
     String host = "";
 
+    /** The connection to this member over which its agent's newest heartbeat came, or -1. */
+    long agentConnection = -1;
+
     /** When the newest heartbeat was heard. */
     long heardAtMs = NEVER;
 

@@ -152,6 +152,22 @@ public final class ReplicaLiveness {
         return life != null && isTaken(life, address, self, connection, nowMs);
     }
 
+    public void setAgentConnection(ReplicaKey key, long connection) {
+        findOrCreate(key).agentConnection = connection;
+    }
+
+    /**
+     * Whether the agent at this address sends its heartbeats over a newer connection. After a partition, TCP still delivers the last
+     * requests of the old one, and then its close, which would count as the broker's death.
+     */
+    public boolean hasReconnected(ReplicaKey key, String address, long connection) {
+        ReplicaLife life = find(key.group(), key.id());
+        return life != null
+                && life.agentConnection > connection
+                && life.isOn(self, life.agentConnection)
+                && life.address.equals(address);
+    }
+
     /** The address from which slaves copy this replica's log, or "" if not known. */
     public String haAddressOf(ReplicaKey key) {
         ReplicaLife life = find(key.group(), key.id());

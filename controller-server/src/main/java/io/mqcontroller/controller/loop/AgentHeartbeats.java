@@ -44,6 +44,8 @@ import java.util.function.Consumer;
  * still leads. A lease that is never sent only delays an election.
  */
 final class AgentHeartbeats {
+    static final String RECONNECTED = "this agent has a newer connection; repeat the request there";
+
     private final LoopClock clock;
     private final DecisionLog log;
     private final ReplicaLiveness liveness;
@@ -172,6 +174,11 @@ final class AgentHeartbeats {
                     "an address must have 1 to " + Limits.MAX_TEXT_LENGTH
                             + " characters; only the replication address may be empty");
         }
+        ReplicaKey replica = new ReplicaKey(key, heartbeat.id());
+        if (liveness.hasReconnected(
+                replica, heartbeat.address(), heartbeat.connection().value())) {
+            return refused(Refusal.OVERLOADED, RECONNECTED);
+        }
         Optional<Reply.Refused<LeaseAnswer>> foreign = identities.check(heartbeat, group.get());
         if (foreign.isPresent()) {
             return foreign;
@@ -179,15 +186,14 @@ final class AgentHeartbeats {
         HeartbeatResult result =
                 intake.hear(reportOf(heartbeat, group.get()), log.leader().orElseThrow());
         if (result == HeartbeatResult.ID_TAKEN) {
-            return Optional.of(
-                    identities.taken(new Claimant(new ReplicaKey(key, heartbeat.id()), heartbeat.address())));
+            return Optional.of(identities.taken(new Claimant(replica, heartbeat.address())));
         }
         if (result == HeartbeatResult.TABLE_FULL) {
             return refused(Refusal.OVERLOADED, "the controller is already tracking the maximum number of replicas");
         }
         leases.onRegisteredFor(key, heartbeat.id(), heartbeat.registeredMs());
         noteMissedMaster(heartbeat, group.get());
-        ReplicaKey replica = new ReplicaKey(key, heartbeat.id());
+        liveness.setAgentConnection(replica, heartbeat.connection().value());
         liveness.setZone(replica, heartbeat.status().getZone());
         elections.causes().failedSends().onFailed(key, statuses.newlyFailedSends(replica, heartbeat), clock.nowMs());
         observer.onAgentHeartbeat(statuses.take(replica, heartbeat));

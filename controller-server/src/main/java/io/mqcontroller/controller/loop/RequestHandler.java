@@ -169,6 +169,12 @@ final class RequestHandler {
                 || !request.haAddress().isEmpty() && isBadText("register", "haAddress", request.haAddress(), answer)) {
             return;
         }
+        ReplicaKey replica = new ReplicaKey(request.group(), request.id());
+        if (liveness.hasReconnected(
+                replica, request.address(), request.connection().value())) {
+            refuse("register", answer, Refusal.OVERLOADED, AgentHeartbeats.RECONNECTED);
+            return;
+        }
         Optional<Reply.Refused<RoleView>> conflict = identities.check(request);
         if (conflict.isPresent()) {
             refuse("register", answer, conflict.get().refusal(), conflict.get().message());

@@ -41,6 +41,7 @@ class RandomLeasesTest {
     private Agents agents;
     private Random random;
     private long term = 1;
+    private long lastConnection = 10_000;
     private int seen;
     private int granted;
     private int changes;
@@ -96,12 +97,18 @@ class RandomLeasesTest {
             case 9, 10, 11 -> h.pass(random.nextInt(30) == 0 ? 2_600 : random.nextInt(200));
             case 12, 13 -> alter();
             case 14 -> h.close(agent.broker.connection);
-            case 15 -> agent.broker.connection = 10_000L + random.nextInt(1_000_000);
+            case 15 -> reconnect(agent);
             case 16 -> operate(agent);
             case 17 -> changeMind(agent);
             case 18 -> commitOrNot();
             default -> changeLeader();
         }
+    }
+
+    /** A controller numbers its connections in ascending order. */
+    private void reconnect(Agent agent) {
+        lastConnection += 1 + random.nextInt(1_000_000);
+        agent.broker.connection = lastConnection;
     }
 
     /** Most heartbeats arrive at once. */

@@ -50,7 +50,8 @@ class LostPagesTest extends StoreScenario {
     @MethodSource("seeds")
     void consumersGetEveryMessageOfTheLog(long seed) throws Exception {
         Random random = new Random(seed);
-        similarSizes = seed % 4 >= 2;
+        // Seeds 0 and 1, the default, cover both values of each option. Four consecutive seeds cover all combinations.
+        similarSizes = seed % 4 == 1 || seed % 4 == 2;
         StoreReplica replica = new StoreReplica(folder, 1, replicas).with(config -> {
             config.setEnableConsumeQueueExt(seed % 2 == 1);
             config.setMappedFileSizeConsumeQueueExt(256 << 10);

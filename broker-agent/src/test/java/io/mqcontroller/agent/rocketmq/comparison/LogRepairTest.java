@@ -115,6 +115,18 @@ class LogRepairTest {
     }
 
     @Test
+    void aFirstFileThatHasLostItsMessagesIsCopiedAgain() throws Exception {
+        slave.damage(0, new byte[LogOnDisk.FILE_BYTES]);
+
+        for (ByteRange range : differences()) {
+            assertEquals(RepairDecision.COPY_FROM_MASTER, judge(range));
+            assertTrue(copyAgain(range));
+        }
+
+        assertEqualFiles();
+    }
+
+    @Test
     void whoseMessagesFailTheirChecksumsIsTheDamagedOne() throws Exception {
         master.damage(9_000, (byte) 1, (byte) 2, (byte) 3);
         ByteRange range = differences().get(0);

@@ -80,7 +80,7 @@ class LeftoverFilesTest {
     void aStoreStartsWithAQueueFileThatNeverGotItsFirstEntry(Kind kind) throws Exception {
         createAndSend(kind, Storage.FILES.entriesPerFile(), 10);
         MappedFile full = queueFiles().getLastMappedFile();
-        addEmptyFile(full.getFile().toPath().getParent(), full.getFileSize());
+        writeEmptyFile(full.getFile().toPath().getParent(), full.getFileSize(), full.getFileSize());
 
         restartAndSend();
     }
@@ -88,7 +88,8 @@ class LeftoverFilesTest {
     @Test
     void aStoreStartsWithACompactionFileThatNeverGotItsIndex() throws Exception {
         createAndSend(Kind.COMPACTED, Storage.FILES.entriesPerFile(), 10);
-        addEmptyFile(group.master().folder().resolve("compaction/compactionLog/t/0"), StoreReplica.FILE_BYTES);
+        Path compactionLog = group.master().folder().resolve("compaction/compactionLog/t/0");
+        writeEmptyFile(compactionLog, StoreReplica.FILE_BYTES, StoreReplica.FILE_BYTES);
 
         restartAndSend();
     }
@@ -152,13 +153,11 @@ class LeftoverFilesTest {
     }
 
     private static void clearLogFile(StoreReplica replica, long offset) throws Exception {
-        Files.write(
-                replica.folder().resolve("commitlog").resolve(UtilAll.offset2FileName(offset)),
-                new byte[StoreReplica.FILE_BYTES]);
+        writeEmptyFile(replica.folder().resolve("commitlog"), offset, StoreReplica.FILE_BYTES);
     }
 
-    private static void addEmptyFile(Path directory, int fileBytes) throws Exception {
-        Files.write(directory.resolve(UtilAll.offset2FileName(fileBytes)), new byte[fileBytes]);
+    private static void writeEmptyFile(Path directory, long offset, int fileBytes) throws Exception {
+        Files.write(directory.resolve(UtilAll.offset2FileName(offset)), new byte[fileBytes]);
     }
 
     private void restartAndSend() throws Exception {

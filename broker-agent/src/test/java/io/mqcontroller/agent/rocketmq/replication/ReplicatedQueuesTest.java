@@ -279,10 +279,7 @@ class ReplicatedQueuesTest {
 
     @Test
     void aRebuildThatACrashHasInterruptedIsFinishedBeforeAPromotion() throws Exception {
-        begin(Set.of());
-        createAndSend(Kind.SIMPLE, FIRST, 7);
-        group.expire(List.of(group.master()));
-        group.followUnchecked(slave, Set.of(QueueMutant.NO_COMPARISON));
+        followWithoutAnExpiredQueue();
         group.stop(slave);
         Path plan = leavePlanOnSlave();
 
@@ -295,10 +292,7 @@ class ReplicatedQueuesTest {
 
     @Test
     void aQueueThatIsLostRightAfterAResumedRebuildIsRestored() throws Exception {
-        begin(Set.of());
-        createAndSend(Kind.SIMPLE, FIRST, 7);
-        group.expire(List.of(group.master()));
-        group.followUnchecked(slave, Set.of(QueueMutant.NO_COMPARISON));
+        followWithoutAnExpiredQueue();
         leavePlanOnSlave();
         StoreReplica.within("the slave has compared").until(slave.queues().compareNow()::getAsBoolean);
         slave.kill();
@@ -308,6 +302,13 @@ class ReplicatedQueuesTest {
         slave.lead(2, Set.of(slave.id()));
 
         assertEquals(7, slave.store().getMaxOffsetInQueue("t", 0));
+    }
+
+    private void followWithoutAnExpiredQueue() throws Exception {
+        begin(Set.of());
+        createAndSend(Kind.SIMPLE, FIRST, 7);
+        group.expire(List.of(group.master()));
+        group.followUnchecked(slave, Set.of(QueueMutant.NO_COMPARISON));
     }
 
     /** As an interrupted rebuild does. The bytes are those of format 1: queue 0 of t ends at 7, and all its messages have expired. */

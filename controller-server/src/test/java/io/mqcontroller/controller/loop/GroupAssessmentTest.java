@@ -113,6 +113,17 @@ class GroupAssessmentTest {
     }
 
     @Test
+    void aGroupsReportShowsAProblemAtOnceAndTheSummaryWithinASecond() {
+        one.store = new StoreCondition("its disk is full", true);
+        one.report(2, 1, one.status.getSlavesList());
+        one.beat();
+        ctl.expect(0, "group describe g", "is full or has failed");
+
+        agents.pass(1_000);
+        ctl.expect(1, "health", "accepts no writes");
+    }
+
+    @Test
     void aFeatureWithUnreplicatedStateVoidsTheVerdictsAndIsNamed() {
         reportFromAll(agent -> agent.unreplicatedFeatures = agent == two ? List.of("transRocksDBEnable") : List.of());
 

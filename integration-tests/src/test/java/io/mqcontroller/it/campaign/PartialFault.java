@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 
 /** Lists the faults that leave processes running, or a group without a master. Each returns when it is over. */
@@ -31,7 +32,9 @@ enum PartialFault {
     ALL_DISKS_ARE_FULL((site, random) -> {
         site.brokers().forEach(broker -> site.disks().fillTo(broker.store(), 96));
         site.awaitProblem("STORE_REJECTS_WRITES");
-        site.cluster().mqctl(1, "health");
+        // The summary of all groups can be a second older than the group's own report.
+        Awaitility.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> site.cluster()
+                .mqctl(1, "health"));
         sleep(Duration.ofSeconds(5 + random.nextInt(5)));
         site.brokers().forEach(broker -> site.disks().makeRoom(broker.store()));
     }),

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -88,11 +89,14 @@ class BrokerRestartIT extends ClusterScenario {
         sendOnNewConnections(broker);
     }
 
+    /** Checks on another thread, because mqctl can run for longer than a stopping broker waits for a silent producer. */
     private void sendUntil(String what, WireClient producer, Callable<Boolean> condition) {
+        CompletableFuture<Void> met = CompletableFuture.runAsync(() -> cluster.await(what, 120, condition));
         cluster.await(what, 120, () -> {
             producer.send(0);
-            return condition.call();
+            return met.isDone();
         });
+        met.join();
     }
 
     private void sendOnNewConnections(Broker broker) throws IOException {

@@ -176,11 +176,23 @@ class GroupCommandsIT {
         String stop = GroupOperator.stopCommand(cluster.servers());
         Broker master = cluster.servers().master();
         Broker down = cluster.slaves().get(0);
-        down.process().kill();
-        cluster.awaitContinuesWithout(down);
-        String retire = "retire new --yes --ordered=ledger --abandon=offline --settle=1s --wait=1m";
+        long downId = down.id().orElseThrow();
+        String retire = "retire new --yes --ordered=ledger --abandon=offline --settle=1s --wait=5m";
+        // This backlog keeps the command waiting while the replica goes down.
+        assertHas(mqadmin("updateSubGroup -g late -c " + Broker.CLUSTER), "success");
+        mqadmin("resetOffsetByTime -g late -t orders -s 1");
 
-        assertHas(group(0, retire), "backlog +orders +offline +1 +yes", "is drained", down.address() + " is down");
+        try (ManagedProcess waiting = cluster.startMqctl(("group " + retire).split(" "))) {
+            old.await("the command has begun", 30, () -> group(0, "list").contains("retiring"));
+            down.process().kill();
+            cluster.awaitContinuesWithout(down);
+            cluster.servers()
+                    .awaitGroup("the replica is dead", 60, view -> !view.alive().contains(downId));
+            mqadmin("resetOffsetByTime -g late -t orders -s now");
+
+            assertEquals(0, waiting.awaitExit(60), () -> waiting.tail(10));
+            assertHas(waiting.tail(10), "backlog +orders +offline +1 +yes", "is drained", down.address() + " is down");
+        }
         // As after a command that was interrupted once it had stopped the master.
         master.process().terminate(60);
         for (int run = 0; run < 2; run++) {

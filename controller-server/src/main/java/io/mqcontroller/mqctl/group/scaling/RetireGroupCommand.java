@@ -102,6 +102,8 @@ public final class RetireGroupCommand extends ScalingCommand {
         }
         Survey last = awaitDrained(client);
         announce(last.group, Procedure.PROCEDURE_RETIRE_GROUP, GroupPhase.GROUP_PHASE_RETIRED);
+        // Replicas go down and return during a wait of days.
+        known = Groups.matching(session().controllers(), last.group.toString());
         Optional<GroupRemoval> removal = removal(last.group);
         if (removal.isPresent()) {
             removal.get().run();

@@ -76,7 +76,7 @@ abstract class ScalingCommand extends SessionCommand {
     private boolean warned;
     private List<Endpoint> nameServers = List.of();
 
-    /** What the controllers knew under this name at the start. A dry run with {@code --namesrv} needs no controllers. */
+    /** What the controllers last reported under this name. A dry run with {@code --namesrv} needs no controllers. */
     GroupsReply known = GroupsReply.getDefaultInstance();
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,16 +74,21 @@ class EpochFileTest {
         file.initCacheFromEntries(BOTH);
         CompletableFuture<Void> writing = new CompletableFuture<>();
         CompletableFuture<Void> disk = new CompletableFuture<>();
-        // RocketMQ reads the entry under the lock under which it writes the file.
-        EpochEntry slow = new EpochEntry(6, 200) {
+        // RocketMQ reads the entries under the lock under which it writes the file.
+        List<EpochEntry> slow = new AbstractList<>() {
             @Override
-            public int getEpoch() {
+            public EpochEntry get(int index) {
                 writing.complete(null);
                 disk.join();
-                return super.getEpoch();
+                return new EpochEntry(6, 200);
+            }
+
+            @Override
+            public int size() {
+                return 1;
             }
         };
-        Thread writer = new Thread(() -> file.initCacheFromEntries(List.of(slow)));
+        Thread writer = new Thread(() -> file.initCacheFromEntries(slow));
         writer.start();
         try {
             writing.get(30, TimeUnit.SECONDS);

@@ -32,10 +32,13 @@ class AdmissionGoldenTest {
         }
         RemotingCommand question = GROUP.request(AgentRequest.AUTHENTICATES.code());
         question.getExtFields().forEach((name, value) -> facts.add("request field " + name, value));
+        // Each process draws its own number.
+        String process = Long.toString(ReplicationProbe.PROCESS);
         new CredentialsQuestion(credentials)
                 .processRequest(null, question)
                 .getExtFields()
-                .forEach((name, value) -> facts.add("response field " + name, value));
+                .forEach((name, value) ->
+                        facts.add("response field " + name, value.equals(process) ? "PROCESS" : value));
         facts.assertCompatible("admission-frames");
     }
 }

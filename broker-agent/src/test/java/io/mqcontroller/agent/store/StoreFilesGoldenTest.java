@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the names of a broker store's files, the journal of deletions, and that released stores need no repair. */
@@ -67,11 +68,11 @@ class StoreFilesGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", "0.5.0"})
-    void releasedDeletionsAreRead(String release, @TempDir Path directory) throws IOException {
+    @CsvSource({"0.4.0, 132280, 99190", "0.5.0, 132280, 99190", "0.6.0, 122680, 91990"})
+    void releasedDeletionsAreRead(String release, long first, long second, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "b1/deletions");
         assertEquals(
-                List.of(new DeletionJournal.Block(132_280, List.of()), new DeletionJournal.Block(99_190, List.of())),
+                List.of(new DeletionJournal.Block(first, List.of()), new DeletionJournal.Block(second, List.of())),
                 new DeletionJournal(directory.resolve("b1")).read());
     }
 
@@ -87,12 +88,11 @@ class StoreFilesGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"})
     void releasedStoresNeedTheirLogAndNoRepair(String release, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "");
         for (String broker : List.of("b1", "b2")) {
-            Properties keys = new Properties();
-            keys.load(new StringReader(Files.readString(directory.resolve(broker + ".conf"))));
+            Properties keys = keysOf(directory, broker);
             StoreFiles store = StoreFiles.of(keys);
 
             assertTrue(Files.exists(store.identity()));
@@ -109,5 +109,32 @@ class StoreFilesGoldenTest {
                             .map(StoreParts.Fault::path)
                             .toList());
         }
+    }
+
+    @Test
+    void releasedLabelsIdentifyTheirVolumes(@TempDir Path directory) throws IOException {
+        assumeTrue(Files.getFileStore(directory).supportsFileAttributeView("user"), "needs extended attributes");
+        ReleasedFiles files = new ReleasedFiles("0.6.0");
+        files.unpackBrokers(directory, "");
+        files.restoreLabels(directory);
+        StoreFiles store = StoreFiles.of(keysOf(directory, "b1"));
+        assertEquals(List.of(), StoreParts.check(store, "c#a"));
+
+        // The two logs have the same bytes, so only their labels tell them apart.
+        Files.move(directory.resolve("b1/commitlog"), directory.resolve("unmounted"));
+        Files.move(directory.resolve("b2/commitlog"), directory.resolve("b1/commitlog"));
+
+        assertEquals(
+                store.commitLogs(),
+                StoreParts.check(store, "c#a").stream()
+                        .filter(StoreParts.Fault::foreign)
+                        .map(StoreParts.Fault::path)
+                        .toList());
+    }
+
+    private static Properties keysOf(Path directory, String broker) throws IOException {
+        Properties keys = new Properties();
+        keys.load(new StringReader(Files.readString(directory.resolve(broker + ".conf"))));
+        return keys;
     }
 }

@@ -43,15 +43,18 @@ class ReleasedStoresIT {
 
     static Stream<Arguments> releases() {
         return Stream.of(
-                Arguments.of("0.2.0", List.of(100, 100, 100, 100)),
-                Arguments.of("0.3.0", List.of(100, 100, 100, 100)),
-                Arguments.of("0.4.0", List.of(100, 96, 100, 101)),
-                Arguments.of("0.5.0", List.of(97, 100, 100, 100)));
+                Arguments.of("0.2.0", List.of(100, 100, 100, 100), false),
+                Arguments.of("0.3.0", List.of(100, 100, 100, 100), false),
+                Arguments.of("0.4.0", List.of(100, 96, 100, 101), false),
+                Arguments.of("0.5.0", List.of(97, 100, 100, 100), false),
+                Arguments.of("0.6.0", List.of(99, 100, 101, 100), false),
+                Arguments.of("0.6.0", List.of(99, 100, 101, 100), true));
     }
 
     @ParameterizedTest
     @MethodSource("releases")
-    void aClusterResumesOnTheStoresOf(String release, List<Integer> committedOffsets) throws IOException {
+    void aClusterResumesOnTheStoresOf(String release, List<Integer> committedOffsets, boolean labelled)
+            throws IOException {
         try (TestCluster cluster = TestCluster.of("released")
                 .kind(ControllerKind.OURS)
                 .controllers(4)
@@ -61,7 +64,11 @@ class ReleasedStoresIT {
             ReleasedFiles files = new ReleasedFiles(release);
             Path unpacked = cluster.folder().resolve("unpacked");
             installControllers(cluster.controllers(), files, unpacked);
-            installBrokers(cluster, files, unpacked);
+            files.unpackBrokers(unpacked, "");
+            if (labelled) {
+                files.restoreLabels(unpacked);
+            }
+            installBrokers(cluster, unpacked);
 
             cluster.heal();
 
@@ -100,8 +107,7 @@ class ReleasedStoresIT {
         }
     }
 
-    private static void installBrokers(TestCluster cluster, ReleasedFiles files, Path unpacked) throws IOException {
-        files.unpackBrokers(unpacked, "");
+    private static void installBrokers(TestCluster cluster, Path unpacked) throws IOException {
         for (String name : List.of("b1", "b2")) {
             Map<String, String> keys = new TreeMap<>(Folders.readProperties(unpacked.resolve(name + ".conf")));
             keys.keySet().removeAll(REPLACED_KEYS);

@@ -36,6 +36,14 @@ public record ReleasedFiles(String release) {
         unpack("brokers.zip", directory, prefix);
     }
 
+    /** Gives the unpacked stores the extended attributes that they have from 0.6.0 on, and that an archive may drop. */
+    public void restoreLabels(Path directory) throws IOException {
+        for (String line : new String(read("labels.txt"), UTF_8).lines().toList()) {
+            String[] words = line.split(" ", -1);
+            Files.setAttribute(directory.resolve(words[0]), "user:" + words[1], words[2].getBytes(UTF_8));
+        }
+    }
+
     /** The files get the current time, or RocketMQ would delete the commit log as expired. */
     private void unpack(String archive, Path directory, String prefix) throws IOException {
         Path copy = Files.write(Files.createDirectories(directory).resolve(archive), read(archive));

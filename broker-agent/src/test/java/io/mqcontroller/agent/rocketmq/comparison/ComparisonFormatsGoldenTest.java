@@ -39,7 +39,8 @@ class ComparisonFormatsGoldenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.2.0, 0x214bcdb0", "0.3.0, 0x8238f19b", "0.4.0, 0x99cf6acd", "0.5.0, 0xcd5f04b3"})
+    @CsvSource({"0.2.0, 0x214bcdb0", "0.3.0, 0x8238f19b", "0.4.0, 0x99cf6acd", "0.5.0, 0xcd5f04b3", "0.6.0, 0x10c8568b"
+    })
     void releasedChecksumsAreRead(String release, long firstChecksum, @TempDir Path directory) throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, "b1/logChecksums/");
         KnownChecksums known = new KnownChecksums(directory.resolve("b1/logChecksums"), FILE_BYTES);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.positions.Progress.Key;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Kind;
+import io.mqcontroller.raft.compatibility.ReleasedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,5 +93,15 @@ class ProgressHistoryTest {
 
     private static Progress progress(long position) {
         return new Progress(Map.of(LEVEL, position));
+    }
+
+    @Test
+    void theReleasedFileIsRead(@TempDir Path directory) throws IOException {
+        new ReleasedFiles("0.6.0").unpackBrokers(directory, "b1/checkpoint-progress");
+
+        history.load(directory.resolve("b1/checkpoint-progress"), 0);
+
+        assertEquals(91_990, history.lastLogEnd());
+        assertEquals(List.of(new Progress(Map.of())), history.after(0));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,16 +63,22 @@ class QueueFormatsGoldenTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0.4.0, b1/queueCheckpoint",
-        "0.4.0, b2/queueCheckpoint",
-        "0.5.0, b1/queueCheckpoint",
-        "0.5.0, b2/queueCheckpoint"
+        "0.4.0, b1/queueCheckpoint, 148570,",
+        "0.4.0, b2/queueCheckpoint, 148570,",
+        "0.5.0, b1/queueCheckpoint, 148570,",
+        "0.5.0, b2/queueCheckpoint, 148570,",
+        "0.6.0, b1/queueCheckpoint, 137770, 91990",
+        "0.6.0, b2/queueCheckpoint, 137770, 137770"
     })
-    void releasedCheckpointsAreRead(String release, String file, @TempDir Path directory) throws IOException {
+    void releasedCheckpointsAreRead(
+            String release, String file, long closedAt, @Nullable Long syncedUntil, @TempDir Path directory)
+            throws IOException {
         new ReleasedFiles(release).unpackBrokers(directory, file);
         QueueCheckpoint checkpoint =
                 QueueCheckpoint.read(directory.resolve(file)).orElseThrow();
-        assertEquals(148_570, checkpoint.closedAt());
+        assertEquals(closedAt, checkpoint.closedAt());
+        assertEquals(
+                syncedUntil == null ? OptionalLong.empty() : OptionalLong.of(syncedUntil), checkpoint.syncedUntil());
         assertEquals(
                 450,
                 checkpoint.states().values().stream().mapToLong(QueueState::end).sum());

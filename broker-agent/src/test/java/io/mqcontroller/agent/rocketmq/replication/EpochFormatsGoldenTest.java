@@ -43,11 +43,18 @@ class EpochFormatsGoldenTest {
     /** RocketMQ's reader needs libraries that unit tests lack. {@code ReleasedStoresIT} runs it. */
     @ParameterizedTest
     @CsvSource({
-        "0.1.0, broker-agent, 1-0", "0.1.0, broker-apache, 1-0",
-        "0.2.0, b1, 0-0 1-99190", "0.2.0, b2, 0-0 1-99190",
-        "0.3.0, b1, 0-0 1-99190 2-132080", "0.3.0, b2, 0-0 1-99190 2-132080",
-        "0.4.0, b1, 0-0 1-99190 2-132080", "0.4.0, b2, 0-0 1-99190 2-132080",
-        "0.5.0, b1, 0-0 1-99190 2-132080", "0.5.0, b2, 0-0 1-99190 2-132080"
+        "0.1.0, broker-agent, 1-0",
+        "0.1.0, broker-apache, 1-0",
+        "0.2.0, b1, 0-0 1-99190",
+        "0.2.0, b2, 0-0 1-99190",
+        "0.3.0, b1, 0-0 1-99190 2-132080",
+        "0.3.0, b2, 0-0 1-99190 2-132080",
+        "0.4.0, b1, 0-0 1-99190 2-132080",
+        "0.4.0, b2, 0-0 1-99190 2-132080",
+        "0.5.0, b1, 0-0 1-99190 2-132080",
+        "0.5.0, b2, 0-0 1-99190 2-132080",
+        "0.6.0, b1, 0-0 1-91990 2-122480",
+        "0.6.0, b2, 0-0 1-91990 2-122480"
     })
     void releasedFilesHaveTheCurrentFormat(String release, String broker, String epochs, @TempDir Path directory)
             throws IOException {

@@ -130,6 +130,17 @@ class LayersTest {
         }
     }
 
+    /** That getter tells RocketMQ's cleaner to wait for pending messages, so it does not return the configured time. */
+    @Test
+    void onlyTheConfigurationReadsTheRetentionOfRocketMq() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("AgentStoreConfig")
+                .should()
+                .callMethodWhere(target(name("getFileReservedTime")))
+                .check(CLASSES);
+    }
+
     /** Or the check at the start would not know that the agent needs it. */
     @Test
     void onlyTheCompatibilityLayerOpensHiddenMembersOrComparesVersions() {

@@ -211,7 +211,7 @@ final class AgentAssembly {
                 ports.connections()::census,
                 admission.replicationProbe(),
                 this::agent);
-        extent = new LogExtentWatch(store, Backlog.Progress.of(broker));
+        extent = new LogExtentWatch(store, Backlog.Progress.of(broker, positions::heldFrom));
         Supplier<Durability> durability = () -> settings.durability(config);
         rebuilds = new RebuildRequests(
                 new StoreSetAside(StoreFiles.of(settings.properties())),
@@ -444,9 +444,9 @@ final class AgentAssembly {
         scheduleReplicationTasks();
         comparer.ifPresent(LogComparer::start);
         virtualIp.start();
-        extent.start();
         losses.start();
         positions.start(files, housekeeping);
+        extent.start();
         agent.start();
         BrokerAgent.daemons("mqagent-warm-up")
                 .newThread(new PromotionWarmUp(

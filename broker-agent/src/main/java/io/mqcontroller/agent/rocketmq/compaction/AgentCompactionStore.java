@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,8 +156,7 @@ final class AgentCompactionStore extends CompactionStore {
                     store.getTopicConfig(id.topic()).ifPresent(topic -> owners.remove(id, topic));
                 }
             }
-            directories.removeDiscardedBefore(Instant.now()
-                    .minus(Duration.ofHours(store.getMessageStoreConfig().getFileReservedTime())));
+            directories.removeDiscardedBefore(Instant.now().minus(AgentStoreConfig.retentionOf(store)));
         } catch (IOException | RuntimeException e) {
             LOG.warn("agent: the compaction logs of deleted topics could not be removed", e);
         }

@@ -297,7 +297,8 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
                     overrides(
                             ROCKETMQ + STORE_CONFIG,
-                            "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"),
+                            "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"
+                                    + " getDeleteFileBatchMax"),
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),

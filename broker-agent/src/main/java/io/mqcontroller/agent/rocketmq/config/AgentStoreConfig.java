@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.config;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /**
@@ -14,21 +16,33 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     private volatile boolean weakerRuleAllowed;
 
     /** RocketMQ lists every field as a key, unless its name begins with "this". */
-    private volatile IntUnaryOperator thisRetention = IntUnaryOperator.identity();
+    private volatile IntUnaryOperator thisExpirable = IntUnaryOperator.identity();
 
-    /** The effective hours, which may take disk reads to find. */
-    @Override
-    public int getFileReservedTime() {
-        return thisRetention.applyAsInt(configuredRetentionHours());
+    /** How long this store keeps its messages, unless one of them is pending. */
+    public static Duration retentionOf(MessageStore store) {
+        return Duration.ofHours(((AgentStoreConfig) store.getMessageStoreConfig()).configuredRetentionHours());
     }
 
     int configuredRetentionHours() {
         return super.getFileReservedTime();
     }
 
-    /** @param effectiveHours takes the configured ones */
-    public void extendRetentionBy(IntUnaryOperator effectiveHours) {
-        thisRetention = effectiveHours;
+    /** @param expirable tells how many of the log's first so many files may expire; it does no I/O, and does not throw */
+    public void limitExpiryBy(IntUnaryOperator expirable) {
+        thisExpirable = expirable;
+    }
+
+    /** For RocketMQ only, whose cleaner deletes nothing behind a file that has not expired. The agent uses {@link #retentionOf}. */
+    @Override
+    public int getFileReservedTime() {
+        return thisExpirable.applyAsInt(1) == 0 ? Integer.MAX_VALUE : configuredRetentionHours();
+    }
+
+    /** Ends a round of RocketMQ's cleaner before the first file that must stay. A forced deletion continues in the next round. */
+    @Override
+    public int getDeleteFileBatchMax() {
+        int expirable = thisExpirable.applyAsInt(super.getDeleteFileBatchMax());
+        return expirable == 0 ? super.getDeleteFileBatchMax() : expirable;
     }
 
     /** Warns that the log may need more disk space than its retention suggests. */

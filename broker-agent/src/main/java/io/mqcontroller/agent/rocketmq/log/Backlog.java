@@ -1,10 +1,11 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -30,8 +31,16 @@ public final class Backlog {
         /** The next offset to deliver by delay level, which is the id of its queue plus 1. */
         Map<Integer, Long> delayLevels();
 
-        static Progress of(BrokerController broker) {
+        /** From this offset on, the commit log does not expire, because its messages may be pending. */
+        long heldFrom();
+
+        static Progress of(BrokerController broker, LongSupplier heldFrom) {
             return new Progress() {
+                @Override
+                public long heldFrom() {
+                    return heldFrom.getAsLong();
+                }
+
                 @Override
                 public Map<String, ? extends Map<Integer, Long>> consumers() {
                     return broker.getConsumerOffsetManager().getOffsetTable();
@@ -74,10 +83,9 @@ public final class Backlog {
 
     /** Replicas delete expired files at different times, so what has expired must not count as missing. */
     private long firstUnexpiredFile(long fileBytes, long lastFile, long nowWallMs) {
-        long expiredBeforeMs = nowWallMs
-                - TimeUnit.HOURS.toMillis(store.getMessageStoreConfig().getFileReservedTime());
+        long expiredBeforeMs = nowWallMs - AgentStoreConfig.retentionOf(store).toMillis();
         long file = Math.max(0, store.getMinPhyOffset());
-        while (file < lastFile) {
+        while (file < lastFile && file + fileBytes <= progress.heldFrom()) {
             long nextBeganMs = store.getCommitLog().pickupStoreTimestamp(file + fileBytes, HEADER_BYTES);
             if (nextBeganMs < 0 || nextBeganMs >= expiredBeforeMs) {
                 break;

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.truncation.TailOrigin;
 import io.mqcontroller.proto.files.FileSync;
 import java.io.FileOutputStream;
@@ -159,7 +160,7 @@ public final class SavedRanges {
     }
 
     private boolean hasExpired(Path path, Instant now) {
-        Duration kept = Duration.ofHours(store.getMessageStoreConfig().getFileReservedTime());
+        Duration kept = AgentStoreConfig.retentionOf(store);
         return Instant.ofEpochMilli(path.toFile().lastModified()).isBefore(now.minus(kept));
     }
 

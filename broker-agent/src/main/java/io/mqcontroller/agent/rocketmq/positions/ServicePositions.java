@@ -34,6 +34,7 @@ public final class ServicePositions implements ReplicatedState {
     private final DefaultMessageStore store;
     private final Optional<TimerMessageStore> timer;
     private final LiveProgress live;
+    private final RetentionHold hold;
     private volatile Optional<ProgressRewind> rewind = Optional.empty();
 
     /** Empty unless the broker schedules with its timer wheel. */
@@ -44,6 +45,9 @@ public final class ServicePositions implements ReplicatedState {
         this.store = store;
         live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
+        hold = new RetentionHold(store, broker.getScheduleMessageService(), () -> scheduler
+                .map(TimerScheduler::neededFrom)
+                .orElse(Long.MAX_VALUE));
     }
 
     /** To be called when the broker has loaded its store, and before it starts. */
@@ -53,20 +57,34 @@ public final class ServicePositions implements ReplicatedState {
                 MixAll.object2Properties(store.getMessageStoreConfig()).getProperty("timerRocksDBEnable"))) {
             scheduler = timer.map(TimerScheduler::addTo);
         }
-        RetentionHold hold = new RetentionHold(store, broker.getScheduleMessageService(), () -> scheduler
-                .map(TimerScheduler::neededFrom)
-                .orElse(Long.MAX_VALUE));
-        ((AgentStoreConfig) store.getMessageStoreConfig()).extendRetentionBy(hold::effectiveHours);
+        ((AgentStoreConfig) store.getMessageStoreConfig()).limitExpiryBy(hold::expirableFiles);
     }
 
     /** To be called when the store has started, and before it has a role. */
     public void start(SyncedCopies files, ScheduledExecutorService thread) {
-        long periodMs = ProgressRewind.SAMPLE_PERIOD_MS;
+        repeat(thread, startRewind(files)::update, ProgressRewind.SAMPLE_PERIOD_MS);
+        updateHold();
+        repeat(thread, this::updateHold, RetentionHold.UPDATE_PERIOD_MS);
+    }
+
+    private static void repeat(ScheduledExecutorService thread, Runnable task, long periodMs) {
         thread.scheduleWithFixedDelay(
-                AgentFailure.ifBreaks(startRewind(files)::update, new BrokerLog()),
-                periodMs,
-                periodMs,
-                TimeUnit.MILLISECONDS);
+                AgentFailure.ifBreaks(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
+    }
+
+    void updateHold() {
+        try {
+            hold.update();
+        } catch (InternalError unreadablePage) {
+            LOG.warn(
+                    "agent: the pending messages cannot be read, so no further file expires; check the disk",
+                    unreadablePage);
+        }
+    }
+
+    /** No pending timed or delayed message lies before this offset of the commit log. Does not block. */
+    public long heldFrom() {
+        return hold.heldFrom();
     }
 
     ProgressRewind startRewind(SyncedCopies files) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.resend;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.truncation.LogRecord;
 import io.mqcontroller.agent.truncation.MessageKind;
@@ -78,7 +79,7 @@ public final class ResendReceiver implements ResendTarget {
 
     private Optional<String> rejection(LogRecord record, long nowWallMs) {
         TopicConfig topic = broker.getTopicConfigManager().selectTopicConfig(record.topic());
-        long keptMs = TimeUnit.HOURS.toMillis(store.getMessageStoreConfig().getFileReservedTime());
+        long keptMs = AgentStoreConfig.retentionOf(store).toMillis();
         if (record.kind() == MessageKind.INTERNAL) {
             return Optional.of("a record that a broker wrote for itself cannot be resent");
         } else if (!PermName.isWriteable(broker.getBrokerConfig().getBrokerPermission())) {

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerMetrics;
@@ -26,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("stores")
 class RetentionHoldTest extends BrokerScenario {
     private TimerMessageStore timer;
+    private ServicePositions positions;
     private long fileBytes;
 
     @BeforeEach
@@ -41,7 +46,8 @@ class RetentionHoldTest extends BrokerScenario {
         assertTrue(timer.load());
         broker.setTimerMessageStore(timer);
         assertTrue(broker.getScheduleMessageService().load());
-        new ServicePositions(broker, store).onLoaded();
+        positions = new ServicePositions(broker, store);
+        positions.onLoaded();
         timer.start();
     }
 
@@ -68,27 +74,63 @@ class RetentionHoldTest extends BrokerScenario {
         within("the file expires").until(() -> expire() == 3 * fileBytes);
     }
 
+    @Test
+    void aStoreWithAnExpiredFileAPendingRetryAndASavedRangeStarts() throws Exception {
+        append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
+        fillUntil(fileBytes);
+        awaitDispatch();
+        new SavedRanges(store).saveRange(0, 100, Instant.now());
+        age(0, 73);
+        timer.shutdown();
+        broker.setTimerMessageStore(null);
+        replica.afterLoad(loaded -> new ServicePositions(broker, loaded).onLoaded());
+
+        replica.restart(false);
+
+        assertEquals(1, replica.store().getMaxOffsetInQueue(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, 0));
+    }
+
+    /** A slave gives the files that it has copied the age of its master's. */
+    @Test
+    void aFileThatAgesSuddenlyStaysWithoutAnUpdateOfTheHold() {
+        fillUntil(fileBytes);
+        append(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
+        fillUntil(3 * fileBytes);
+        IntStream.range(0, 3).forEach(file -> age(file, 73));
+        assertEquals(0, clean(), "nothing is known yet");
+        IntStream.range(0, 3).forEach(file -> age(file, 0));
+        within("the first file is released").until(() -> expire() == 0 && positions.heldFrom() >= fileBytes);
+
+        IntStream.range(0, 3).forEach(file -> age(file, 73));
+
+        assertEquals(fileBytes, clean());
+        assertEquals(fileBytes, clean());
+    }
+
+    private void age(int file, int hours) {
+        assertTrue(store.getCommitLog()
+                .getMappedFileQueue()
+                .getMappedFiles()
+                .get(file)
+                .getFile()
+                .setLastModified(System.currentTimeMillis() - TimeUnit.HOURS.toMillis(hours)));
+    }
+
     private void assertHeld(String topic, Map<String, String> properties) {
         fillUntil(fileBytes);
         append(topic, properties);
         fillUntil(3 * fileBytes);
         awaitDispatch();
         for (int i = 0; i < 3; i++) {
-            assertTrue(store.getCommitLog()
-                    .getMappedFileQueue()
-                    .getMappedFiles()
-                    .get(i)
-                    .getFile()
-                    .setLastModified(System.currentTimeMillis() - TimeUnit.HOURS.toMillis(40 - 5 * i)));
+            age(i, 40 - 5 * i);
         }
-
         store.getMessageStoreConfig().setFileReservedTime(24);
 
         within("a file expires").until(() -> expire() > 0);
         assertEquals(fileBytes, expire());
         Properties listed = MixAll.object2Properties(store.getMessageStoreConfig());
         assertEquals("24", listed.getProperty("fileReservedTime"));
-        assertFalse(listed.containsKey("thisRetention"));
+        assertFalse(listed.containsKey("thisExpirable"));
     }
 
     private void fillUntil(long offset) {
@@ -98,11 +140,21 @@ class RetentionHoldTest extends BrokerScenario {
         }
     }
 
-    /** Runs one round of RocketMQ's deletion, and returns where the log begins. */
     private long expire() {
+        positions.updateHold();
+        return clean();
+    }
+
+    /** Runs one round of RocketMQ's deletion, and returns where the log begins. */
+    private long clean() {
+        MessageStoreConfig config = store.getMessageStoreConfig();
         store.getCommitLog()
                 .deleteExpiredFile(
-                        TimeUnit.HOURS.toMillis(store.getMessageStoreConfig().getFileReservedTime()), 0, 0, false, 10);
+                        TimeUnit.HOURS.toMillis(config.getFileReservedTime()),
+                        0,
+                        0,
+                        false,
+                        config.getDeleteFileBatchMax());
         return store.getMinPhyOffset();
     }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("stores")
 class LogExtentTest extends StoreScenario implements Backlog.Progress {
     private final Map<String, Map<Integer, Long>> consumers = new HashMap<>();
+    private long heldFrom = Long.MAX_VALUE;
 
     @Override
     public Map<String, Map<Integer, Long>> consumers() {
@@ -28,6 +29,11 @@ class LogExtentTest extends StoreScenario implements Backlog.Progress {
     @Override
     public Map<Integer, Long> delayLevels() {
         return Map.of();
+    }
+
+    @Override
+    public long heldFrom() {
+        return heldFrom;
     }
 
     @Test
@@ -50,6 +56,8 @@ class LogExtentTest extends StoreScenario implements Backlog.Progress {
         commit(store, "slow", 2 * fileBytes);
         assertEquals(2 * fileBytes, backlogAt(watch, nowMs));
         assertEquals(lastFile, backlogAt(watch, nowMs + TimeUnit.HOURS.toMillis(73)));
+        heldFrom = 2 * fileBytes;
+        assertEquals(2 * fileBytes, backlogAt(watch, nowMs + TimeUnit.HOURS.toMillis(73)));
 
         StoreReplica.within("all is durable").until(() -> {
             store.flush();

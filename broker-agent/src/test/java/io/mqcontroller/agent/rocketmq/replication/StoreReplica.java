@@ -110,7 +110,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     /** Runs at every later start, between the store's load and its start. */
-    void afterLoad(Consumer<DefaultMessageStore> action) {
+    public void afterLoad(Consumer<DefaultMessageStore> action) {
         afterLoad = action;
     }
 

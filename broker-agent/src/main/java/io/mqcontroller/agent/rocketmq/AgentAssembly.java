@@ -8,6 +8,7 @@ import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.compat.StoreLockStandIn;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.CertificateRenewal;
 import io.mqcontroller.agent.rocketmq.config.EffectiveSettings;
@@ -63,6 +64,7 @@ import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.truncation.RebuildRequests;
+import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.proto.config.StoreSetAside;
 import java.io.IOException;
@@ -134,27 +136,24 @@ final class AgentAssembly {
     private final BrokerAgent agent;
     private final PortHandover ports;
     private final Runnable closeProbes;
+    private final BrokerStoreLock lock;
     private boolean addressesReleased;
     /** Empty until the broker runs, and if none is wanted. */
     private volatile Optional<BrokerCompanion> companion = Optional.empty();
 
     /** @param ownAddress reaches this broker whatever its role is */
     AgentAssembly(
-            BrokerController broker,
-            Supplier<String> ownAddress,
-            Consumer<Boolean> toggleServices,
-            ControllerAccess login,
-            BrokerAdmission admission,
-            BrokerSettings settings,
-            Optional<Path> setAsideAtStart,
-            Runnable closeProbes) {
-        this.closeProbes = closeProbes;
+            BrokerController broker, Supplier<String> ownAddress, Consumer<Boolean> toggleServices, Launch launch) {
+        BrokerSettings settings = launch.settings();
+        closeProbes = launch.closeProbes();
+        lock = launch.lock();
         this.broker = broker;
         this.ownAddress = ownAddress;
-        this.login = login;
-        this.admission = admission;
+        login = launch.login();
+        admission = launch.admission();
         BrokerConfig names = broker.getBrokerConfig();
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
+        StoreLockStandIn.addTo(store, lock);
         config = AgentConfig.of(host(), settings.properties());
         ports = new PortHandover(broker, this::releaseAddresses);
         ProgressSync.addTo(broker);
@@ -215,7 +214,7 @@ final class AgentAssembly {
         Supplier<Durability> durability = () -> settings.durability(config);
         rebuilds = new RebuildRequests(
                 new StoreSetAside(StoreFiles.of(settings.properties())),
-                setAsideAtStart,
+                launch.setAside(),
                 this::isMaster,
                 CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS),
                 BrokerLauncher::exitForRebuild);
@@ -505,7 +504,16 @@ final class AgentAssembly {
         ports.closeStore(new RequestRouting(broker, tables), forwarding, virtualIp.isUsed(), () -> {
             closeStore.run();
             endHousekeeping();
+            unlockStore();
         });
+    }
+
+    private void unlockStore() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            new BrokerLog().warn("cannot unlock the store; start the broker only after this process has exited", e);
+        }
     }
 
     /** It writes to the store, which the next process may open while this one still forwards. */

@@ -9,10 +9,8 @@ import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.WrittenConfiguration;
 import io.mqcontroller.agent.rocketmq.routes.RouteRegistration;
-import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,11 +28,7 @@ import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 
 /** Calls the {@link AgentAssembly} at the steps of RocketMQ's start and stop. */
 final class AgentBrokerController extends BrokerController {
-    private final BrokerSettings settings;
-    private final ControllerAccess login;
-    private final BrokerAdmission admission;
-    private final Optional<Path> setAsideAtStart;
-    private final Runnable closeProbes;
+    private final Launch launch;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final RouteRegistration registration = new RouteRegistration(
             this,
@@ -47,18 +41,13 @@ final class AgentBrokerController extends BrokerController {
 
     private volatile boolean deliversDelayLevels;
 
-    AgentBrokerController(
-            BrokerSettings settings,
-            ControllerAccess login,
-            BrokerAdmission admission,
-            Optional<Path> setAsideAtStart,
-            Runnable closeProbes) {
+    AgentBrokerController(Launch launch) {
+        this(launch, launch.settings());
+    }
+
+    private AgentBrokerController(Launch launch, BrokerSettings settings) {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
-        this.closeProbes = closeProbes;
-        this.login = login;
-        this.admission = admission;
-        this.settings = settings;
-        this.setAsideAtStart = setAsideAtStart;
+        this.launch = launch;
         ServiceInternals.replaceConfiguration(this, WrittenConfiguration.of(settings));
     }
 
@@ -73,15 +62,7 @@ final class AgentBrokerController extends BrokerController {
             return false;
         }
         Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
-        parts = new AgentAssembly(
-                this,
-                super::getBrokerAddr,
-                super::changeSpecialServiceStatus,
-                login,
-                admission,
-                settings,
-                setAsideAtStart,
-                closeProbes);
+        parts = new AgentAssembly(this, super::getBrokerAddr, super::changeSpecialServiceStatus, launch);
         return true;
     }
 

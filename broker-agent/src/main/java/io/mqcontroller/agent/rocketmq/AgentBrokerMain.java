@@ -38,7 +38,7 @@ public final class AgentBrokerMain {
             exit(EXIT_FAILED, e.getMessage());
         } catch (Throwable e) {
             e.printStackTrace(System.err);
-            System.exit(EXIT_FAILED);
+            exit(EXIT_FAILED, StartFailure.of("the broker cannot start", e).getMessage());
         }
     }
 

@@ -10,23 +10,18 @@ import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.logging.LoggedErrors;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.rocketmq.process.ProxyInProcess;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
-import io.mqcontroller.agent.store.Finding;
-import io.mqcontroller.agent.store.StoreCheck;
-import io.mqcontroller.agent.store.StoreParts;
-import io.mqcontroller.agent.store.StoreRepair;
+import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.StoreFiles;
-import io.mqcontroller.proto.config.StoreSetAside;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -37,9 +32,6 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 final class BrokerLauncher {
     private static final int START_CHECKS = 60;
     private static final long START_CHECK_MS = 250;
-
-    /** As long as the shipped systemd unit lets a stop take. */
-    private static final long STORE_WITHIN_MS = 120_000;
 
     /** Not 0, so that a supervisor restarts the broker. */
     private static final int EXIT_RESTART = 75;
@@ -69,44 +61,35 @@ final class BrokerLauncher {
         BrokerAdmission admission = new BrokerAdmission(settings);
         AgentConfig agent = AgentConfig.withoutHost(settings.properties());
         agent.masterService().ifPresent(service -> requirePod());
+        StoreFiles files = StoreFiles.of(settings.properties());
+        StorePreparation store = new StorePreparation(
+                files,
+                settings.broker().getBrokerClusterName() + "#"
+                        + settings.broker().getBrokerName(),
+                BrokerLauncher::say);
         AtomicReference<AgentBrokerController> broker = new AtomicReference<>();
-        StoreFiles store = StoreFiles.of(settings.properties());
         ProbePort probes = new ProbePort(
                 new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
                 broker::get);
-        if (arguments.starts()) {
-            // Before the store is touched, which can take longer than a liveness probe waits.
-            probes.open(HandoverFile.existsIn(store.root()));
-        }
-        String group = settings.broker().getBrokerClusterName() + "#"
-                + settings.broker().getBrokerName();
-        Optional<Path> setAside;
+        Launch launch;
         try {
             if (arguments.check()) {
-                requireAllParts(store, group);
-                repairableFaults(store).forEach(fault -> say("at the next start: " + fault.text()));
-                say("found nothing in " + arguments.file().get() + " or " + store.root() + " that prevents a start");
+                store.check();
+                say("found nothing in " + arguments.file().get() + " or " + files.root() + " that prevents a start");
                 return;
-            }
-            HandoverFile.awaitStore(
-                    store.root(), STORE_WITHIN_MS, () -> say("waiting for the stopping broker to close the store"));
-            if (store.isInUse()) {
-                throw new StartFailure("another process has the store " + store.root() + " open");
-            }
-            if (arguments.resetStore()) {
-                say("the rest of the store is in " + StoreParts.reset(store, group, Instant.now())
+            } else if (arguments.resetStore()) {
+                say("the rest of the store is in " + store.reset()
                         + "; start the broker, which replicates its master's");
                 return;
             }
-            requireAllParts(store, group);
-            setAside = new StoreSetAside(store).complete();
-            setAside.ifPresent(directory -> say("rebuilding this replica; its old store is in " + directory));
-            checkAndRepair(store);
-            label(store);
+            BrokerStoreLock lock = store.lock();
+            // Before the store is read, which can take longer than a liveness probe waits.
+            probes.open(HandoverFile.existsIn(files.root()));
+            launch = new Launch(settings, login, admission, lock, store.prepare(), probes::close);
         } catch (IOException | UncheckedIOException e) {
-            throw new StartFailure("the store " + store.root() + " cannot be checked or repaired: " + e);
+            throw StartFailure.of("the store " + files.root() + " cannot be checked or repaired", e);
         }
-        broker.set(new AgentBrokerController(settings, login, admission, setAside, probes::close));
+        broker.set(new AgentBrokerController(launch));
         start(broker.get(), probes, proxy, arguments.proxyFile());
     }
 
@@ -152,54 +135,12 @@ final class BrokerLauncher {
         }
     }
 
-    /** Fails with the exit code that a supervisor retries, because a volume may be mounted late. */
-    private static void requireAllParts(StoreFiles store, String group) throws IOException, StartFailure {
-        List<String> faults = StoreParts.check(store, group).stream()
-                .map(StoreParts.Fault::text)
-                .toList();
-        if (!faults.isEmpty()) {
-            throw new StartFailure(String.join("\n", faults)
-                    + "\nnothing was changed; mount this broker's own volumes or correct its configuration, and start it again."
-                    + " If a volume is permanently lost, run mqbroker -c FILE --reset-store (runbook wrong-volume)");
-        }
-    }
-
-    /** A full disk must not prevent the start. */
-    private static void label(StoreFiles store) {
-        String consequence = "; a missing or wrong volume is recognised only by its content (runbook wrong-volume)";
-        try {
-            StoreParts.label(store).forEach(path -> say(path + " accepts no extended attributes" + consequence));
-        } catch (IOException e) {
-            say("cannot label the store's directories: " + e + consequence);
-        }
-    }
-
-    /** RocketMQ names what keeps it from loading a store only in a log. */
-    private static void checkAndRepair(StoreFiles store) throws IOException {
-        List<Finding> faults = repairableFaults(store);
-        StoreRepair.repair(faults);
-        faults.forEach(fault -> say(fault.text()));
-    }
-
-    /** Changes nothing. */
-    private static List<Finding> repairableFaults(StoreFiles store) {
-        List<Finding> faults = StoreCheck.findings(store);
-        List<String> rejected = faults.stream()
-                .filter(fault -> fault.remedy() == Finding.Remedy.REFUSE)
-                .map(Finding::text)
-                .toList();
-        if (!rejected.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", rejected));
-        }
-        return faults;
-    }
-
     private static void start(
             AgentBrokerController broker, ProbePort probes, Optional<ProxyInProcess> proxy, Optional<Path> proxyFile)
             throws Exception {
+        LoggedErrors errors = new LoggedErrors(Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs"));
         if (!broker.initialize()) {
-            throw new StartFailure("the broker could not be initialized; see store.log and broker.log in "
-                    + Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs"));
+            throw StartFailure.of("RocketMQ cannot load the store", errors.describe());
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "mqbroker-shutdown"));
         broker.start();

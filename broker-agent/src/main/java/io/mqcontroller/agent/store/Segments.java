@@ -75,6 +75,8 @@ public record Segments(NavigableMap<Long, Path> files) {
             channel.read(bytes, position);
         } catch (NoSuchFileException absent) {
             // Files expire during the check of a store whose broker runs.
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read", e);
         }
         return bytes.clear();
     }

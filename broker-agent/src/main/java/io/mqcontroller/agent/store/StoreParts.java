@@ -104,6 +104,17 @@ public final class StoreParts {
      * @throws IllegalArgumentException if nothing is lost, or if that would move another store's files
      */
     public static Path reset(StoreFiles store, String group, Instant now) throws IOException {
+        requireResettable(store, group);
+        if (!Files.isDirectory(store.root())) {
+            Files.createDirectories(store.root());
+        }
+        StoreSetAside setAside = new StoreSetAside(store);
+        setAside.request(setAside.plan(0, now));
+        return setAside.complete().orElseThrow();
+    }
+
+    /** Throws as {@link #reset} would, and changes nothing. */
+    public static void requireResettable(StoreFiles store, String group) throws IOException {
         List<Fault> faults = check(store, group);
         for (Fault fault : faults) {
             if (fault.foreign() || Part.isDangling(fault.path())) {
@@ -111,16 +122,10 @@ public final class StoreParts {
                         fault.text() + "; put an empty volume in its place, and repeat the command");
             }
         }
-        StoreSetAside setAside = new StoreSetAside(store);
-        if (faults.isEmpty() && setAside.pending().isEmpty()) {
+        if (faults.isEmpty() && new StoreSetAside(store).pending().isEmpty()) {
             throw new IllegalArgumentException("the store " + store.root()
                     + " lacks no part, and was not changed; start the broker, or use mqctl group rebuild");
         }
-        if (!Files.isDirectory(store.root())) {
-            Files.createDirectories(store.root());
-        }
-        setAside.request(setAside.plan(0, now));
-        return setAside.complete().orElseThrow();
     }
 
     private boolean isEmptied() throws IOException {

@@ -56,7 +56,6 @@ class StoreCheckTest {
         Properties elsewhere = new Properties();
         elsewhere.setProperty("storePathRootDir", root.resolve("new").toString());
         assertEquals(List.of(), StoreCheck.findings(StoreFiles.of(elsewhere)));
-        assertFalse(store.isInUse());
     }
 
     @Test

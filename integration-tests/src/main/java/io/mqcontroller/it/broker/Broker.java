@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /** One Apache broker in controller mode, unmodified or with the agent; it keeps its ports and its store over restarts. */
 public final class Broker implements AutoCloseable {
@@ -138,16 +139,32 @@ public final class Broker implements AutoCloseable {
 
     /** Runs {@code mqbroker --reset-store} on its closed store. Returns false if the store lacks no part, and so was not changed. */
     public boolean resetStore() {
+        String output = runWith("--reset-store");
+        boolean done = output.endsWith("exit code 0");
+        if (!done && !output.contains("lacks no part")) {
+            throw new AssertionError(output);
+        }
+        return done;
+    }
+
+    /** Runs {@code mqbroker} with an option that starts no broker. Returns the last line of its output, and its exit code. */
+    public String runWith(String option) {
         List<String> command =
                 new ArrayList<>(kind.command(product, version, home(), jvmOptions, writeConfiguration()));
-        command.add("--reset-store");
-        try (ManagedProcess reset = ManagedProcess.start(
-                name + "-reset", folder, host.command(command), kind.environment(version, home(), jvmOptions))) {
-            boolean done = reset.awaitExit(60) == 0;
-            if (!done && !reset.tail(1).contains("lacks no part")) {
-                throw new AssertionError(reset.tail(20));
-            }
-            return done;
+        command.add(option);
+        try (ManagedProcess run = ManagedProcess.start(
+                name + option, folder, host.command(command), kind.environment(version, home(), jvmOptions))) {
+            int exitCode = run.awaitExit(60);
+            return run.tail(1) + "\nexit code " + exitCode;
+        }
+    }
+
+    /** The path, length and time of each file in its store. */
+    public List<String> listStore() throws IOException {
+        try (Stream<Path> tree = Files.walk(store())) {
+            return tree.map(path -> path + " " + path.toFile().length() + " "
+                            + path.toFile().lastModified())
+                    .toList();
         }
     }
 

@@ -12,10 +12,12 @@ import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Host;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +85,34 @@ class BrokerStartIT {
                 assertTrue(slave.hasLogged("agent: " + file + " is corrupt; "), cluster.describe());
             }
         }
+    }
+
+    @Test
+    void aStartThatRocketMqFailsNamesItsCauseAndARemedy() throws IOException {
+        try (Broker broker = lone();
+                ServerSocket taken = new ServerSocket(0)) {
+            broker.configure("haListenPort", Integer.toString(taken.getLocalPort()));
+            assertFails(broker, "Address already in use", "haListenPort");
+        }
+        try (Broker broker = lone()) {
+            // RocketMQ says only in its log why it does not load a store.
+            Files.createSymbolicLink(
+                    Files.createDirectories(broker.store().resolve("index")).resolve("20270101"),
+                    folder.resolve("gone/file"));
+            Files.createDirectories(broker.home().resolve("conf"));
+            Path jar = Checkout.rocketMqJars(broker.release()).resolve("rocketmq-broker-" + broker.release() + ".jar");
+            broker.addJvmOption("-Drmq.logback.configurationFile=jar:file:" + jar + "!/rmq.broker.logback.xml");
+            assertFails(broker, "index/20270101 (No such file or directory)", "runbook rebuild-replica");
+        }
+    }
+
+    private static void assertFails(Broker broker, String cause, String remedy) {
+        broker.start();
+        assertEquals(1, broker.process().awaitExit(60), broker::describe);
+        String said = broker.process().lines().stream()
+                .filter(line -> line.startsWith("mqbroker: "))
+                .collect(Collectors.joining("\n"));
+        assertTrue(said.contains(cause) && said.contains(remedy), broker::describe);
     }
 
     private Broker lone() throws IOException {

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -60,18 +59,10 @@ class StoreVolumesIT {
     }
 
     private static void assertRejected(Broker broker, String reason) throws IOException {
-        List<String> before = filesOf(broker);
+        List<String> before = broker.listStore();
         broker.start();
         assertEquals(RETRIED_BY_SYSTEMD, broker.process().awaitExit(60), broker::describe);
         assertTrue(broker.process().tail(2).contains(reason), broker::describe);
-        assertEquals(before, filesOf(broker));
-    }
-
-    private static List<String> filesOf(Broker broker) throws IOException {
-        try (Stream<Path> tree = Files.walk(broker.store())) {
-            return tree.map(path -> path + " " + path.toFile().length() + " "
-                            + path.toFile().lastModified())
-                    .toList();
-        }
+        assertEquals(before, broker.listStore());
     }
 }

@@ -2,12 +2,9 @@ package io.mqcontroller.proto.config;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,18 +62,6 @@ public record StoreFiles(
     /** The size of the commit log's files that this configuration asks for. */
     public static long commitLogFileBytes(Properties conf) {
         return bytes(conf, "mappedFileSizeCommitLog", DEFAULT_COMMIT_LOG_FILE_BYTES);
-    }
-
-    /** Whether a process has the store open: RocketMQ locks a file for as long. */
-    public boolean isInUse() throws IOException {
-        Path file = root.resolve("lock");
-        if (!Files.exists(file)) {
-            return false;
-        }
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock(0, 1, false)) {
-            return lock == null;
-        }
     }
 
     public Path config() {

@@ -1,4 +1,4 @@
-/** Writes files so that they survive a power cut. Imports the JDK alone. */
+/** Writes files so that they survive a power cut, and inspects mounts and open files. Imports the JDK alone. */
 @NullMarked
 package io.mqcontroller.proto.files;
 

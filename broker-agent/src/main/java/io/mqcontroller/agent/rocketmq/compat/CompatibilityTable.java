@@ -89,6 +89,7 @@ public final class CompatibilityTable {
     /** Lists the private and protected members that {@link StoreInternals} reaches by reflection. */
     enum Hidden {
         HA_SERVICE_OF_STORE(STORE, "haService", type("store/ha/HAService")),
+        LOCK_FILE(STORE, "lockFile", "Ljava/io/RandomAccessFile;"),
         INDEX(STORE, "indexService", type("store/index/IndexService")),
         DISPATCHER(STORE, "reputMessageService", type(STORE + "$ReputMessageService")),
         DISPATCH_OFFSET(STORE + "$ReputMessageService", "reputFromOffset", "J"),

@@ -9,6 +9,7 @@ import io.mqcontroller.mqctl.group.Groups;
 import io.mqcontroller.mqctl.group.truncated.TruncationClient;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.proto.config.BrokerConf;
+import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.proto.config.StoreSetAside;
 import io.mqcontroller.proto.controller.GroupDetails;
@@ -167,13 +168,28 @@ public final class RebuildCommand extends SessionCommand {
                     || !Files.readString(files.identity()).strip().equals(identity)) {
                 throw rejection(
                         files.identity() + " does not name it; check the machine, and storePathRootDir in " + config);
-            } else if (files.isInUse()) {
-                throw rejection("a broker has " + files.root() + " open; stop it first");
             }
+            return setAside(files, rules).toString();
+        } catch (BrokerStoreLock.InUseException e) {
+            throw rejection(e.getMessage() + "; stop it first");
+        } catch (IllegalArgumentException e) {
+            throw new CallException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        } catch (IOException | UncheckedIOException e) {
+            throw new CallException(
+                    ExitCode.FAILED,
+                    "cannot set the store aside: " + e + "; repeat the command before you start the broker");
+        }
+    }
+
+    @SuppressWarnings("try") // The lock only has to be held.
+    private Path setAside(StoreFiles files, RebuildRules rules)
+            throws CallException, IOException, BrokerStoreLock.InUseException {
+        try (BrokerStoreLock lock = BrokerStoreLock.acquire(files)) {
             StoreSetAside store = new StoreSetAside(files);
             Path directory = plan(store, rules);
             if (!dryRun) {
-                Groups.announce(session().controllers(), group, Procedure.PROCEDURE_REBUILD_STOPPED_REPLICA);
+                Groups.announce(
+                        session().controllers(), rules.group().getGroup(), Procedure.PROCEDURE_REBUILD_STOPPED_REPLICA);
                 session().waiting().say("moving the store to " + directory);
                 store.request(directory);
                 store.complete();
@@ -181,13 +197,7 @@ public final class RebuildCommand extends SessionCommand {
                     throw rejection("its store is already empty; start the broker");
                 }
             }
-            return directory.toString();
-        } catch (IllegalArgumentException e) {
-            throw new CallException(ExitCode.USAGE, String.valueOf(e.getMessage()));
-        } catch (IOException | UncheckedIOException e) {
-            throw new CallException(
-                    ExitCode.FAILED,
-                    "cannot set the store aside: " + e + "; repeat the command before you start the broker");
+            return directory;
         }
     }
 

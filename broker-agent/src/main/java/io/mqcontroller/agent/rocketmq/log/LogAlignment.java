@@ -195,9 +195,20 @@ public final class LogAlignment {
         // The oldest files may have expired in either log.
         long first = Math.max(mine.begin(), master.begin());
         long from = Math.max(first, proven);
-        long common =
-                new CommonPrefix(mine::sizeAt, mine.fileSize(), this::isCommon).end(from, Math.min(end, theirs.end()));
+        long until = Math.min(end, theirs.end());
+        long common = endsWithCommonMessage(from, until)
+                ? until
+                : new CommonPrefix(mine::sizeAt, mine.fileSize(), this::isCommon).end(from, until);
         return common > from || proven >= first ? common : 0;
+    }
+
+    /** The usual case at a migration. The search would read a whole file to find its last message. */
+    private boolean endsWithCommonMessage(long from, long until) throws IOException, InterruptedException {
+        OptionalLong last = mine.lastIntactMessage(until);
+        return last.isPresent()
+                && last.getAsLong() >= from
+                && last.getAsLong() + mine.sizeAt(last.getAsLong()) == until
+                && isCommon(last.getAsLong());
     }
 
     private boolean isCommon(long offset) throws IOException, InterruptedException {

@@ -46,7 +46,9 @@ public final class LogTail {
         long lastFile = end - end % log.fileSize();
         long dispatched = store.getReputFromOffset();
         // The empty rest of a file is copied like a message. 5.3.0 takes a part of it for all, and skips it.
-        long from = dispatched > end ? lastFile : Math.max(dispatched, log.begin());
+        // Only the last file can end in half a message, so a dispatcher's long backlog is not searched.
+        long from = Math.max(
+                dispatched > end || dispatched < lastFile - log.fileSize() ? lastFile : dispatched, log.begin());
         return firstUnreadable(from, end, log.fileSize(), offset -> {
             long size = sizeAt(store.getCommitLog(), offset, false);
             return size == Reader.END_OF_FILE && offset >= lastFile ? Reader.UNREADABLE : size;

@@ -120,6 +120,11 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         }
     }
 
+    /** To be called when the store is loaded, and before its dispatcher starts. */
+    public void onLoaded() throws IOException {
+        new DispatchStart(store, queues).advance(maintenance.checkpoints().file());
+    }
+
     /** Rebuilds damaged queues from the commit log. To be called when the dispatcher runs, and before the store has a role. */
     public void start() {
         // After RocketMQ's hooks, which give a delayed message another queue.

@@ -111,6 +111,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         acceptSocketService = new Acceptor(store.getMessageStoreConfig());
         // The load has cut what pointed behind the log, and nothing runs yet.
         StoreTruncation.eraseBehindQueues(store);
+        ReplicatedQueues.of(store).onLoaded();
         epochs = new EpochFile(store.getMessageStoreConfig().getStorePathEpochFile());
         epochs.initCacheFromFile();
         StoreInternals.replaceEpochFile(this, epochs);

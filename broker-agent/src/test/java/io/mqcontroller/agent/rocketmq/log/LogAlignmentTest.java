@@ -1,12 +1,16 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.log.NumberLog.Aligned;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class LogAlignmentTest {
@@ -80,5 +84,25 @@ class LogAlignmentTest {
         NumberLog slave = new NumberLog(2, List.of(0L, 0L, 3L), List.of(new Start(2, 1)), false);
         NumberLog master = new NumberLog(0, List.of(1L, 8L, 9L), List.of(new Start(1, 0), new Start(3, 1)), true);
         assertEquals(Optional.of(new Aligned(0, List.of(), false)), slave.alignedWith(master));
+    }
+
+    @Test
+    void anOldLogThatTheMasterHasWhollyIsNotRead() throws Exception {
+        List<Long> messages =
+                LongStream.rangeClosed(1, 10L * NumberLog.FILE_SIZE).boxed().toList();
+        NumberLog old = new NumberLog(0, messages, List.of(), false);
+        NumberLog master = new NumberLog(0, messages, List.of(new Start(0, 0), new Start(1, messages.size())), true);
+        AtomicInteger reads = new AtomicInteger();
+        OwnLog counted = (OwnLog) Proxy.newProxyInstance(
+                OwnLog.class.getClassLoader(), new Class<?>[] {OwnLog.class}, (proxy, method, arguments) -> {
+                    reads.addAndGet(method.getName().equals("sizeAt") ? 1 : 0);
+                    return method.invoke(old, arguments);
+                });
+
+        assertFalse(new LogAlignment(counted, List.of(), master)
+                .plan()
+                .orElseThrow()
+                .cuts());
+        assertTrue(reads.get() <= 1, reads + " messages were read");
     }
 }

@@ -5,21 +5,21 @@ groups:
   - name: rocketmq-slaves
     rules:
       - alert: HaTimeDiff
-        expr: rocketmq_ha_time_diff{role="slave"} > 3000
+        expr: rocketmq_ha_time_diff{role="slave"} > 3000 unless ignoring (status) rocketmq_broker_status{status="COPYING"}
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: Slave {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} lags its master by {{ $value }} ms
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/HaTimeDiff.md'
       - alert: HaUnsyncMessages
-        expr: rocketmq_ha_unsync_messages{role="slave"} > 10000
+        expr: rocketmq_ha_unsync_messages{role="slave"} > 10000 unless ignoring (status) rocketmq_broker_status{status="COPYING"}
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: Slave {{ $labels.broker_id }} of {{ $labels.cluster }}/{{ $labels.broker_name }} lags its master by {{ $value }} messages
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/HaUnsyncMessages.md'
       - alert: BrokerStatus
-        expr: rocketmq_broker_status{role="slave", status!="RUNNING"} == 1
+        expr: rocketmq_broker_status{role="slave", status!="RUNNING", status!="COPYING"} == 1
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -64,3 +64,13 @@ tests:
       - eval_time: 5m
         alertname: BrokerStatus
         exp_alerts: []
+  - name: No alert fires for a slave that is copying
+    interval: 1m
+    input_series:
+      - {series: 'rocketmq_ha_time_diff{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave"}', values: '4000x10'}
+      - {series: 'rocketmq_ha_unsync_messages{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave"}', values: '12000x10'}
+      - {series: 'rocketmq_broker_status{instance="n0",cluster="C",broker_name="a",broker_id="2",role="slave",status="COPYING"}', values: '1x10'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: HaTimeDiff, exp_alerts: []}
+      - {eval_time: 5m, alertname: HaUnsyncMessages, exp_alerts: []}
+      - {eval_time: 5m, alertname: BrokerStatus, exp_alerts: []}

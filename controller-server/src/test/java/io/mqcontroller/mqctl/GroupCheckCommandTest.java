@@ -12,6 +12,7 @@ import io.mqcontroller.proto.controller.OperatorReply;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
 import io.mqcontroller.proto.controller.StatusCode;
+import io.mqcontroller.proto.controller.WorkProgress;
 import io.mqcontroller.wire.client.FakeController;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,6 +43,28 @@ class GroupCheckCommandTest {
                 .setAddress("10.0.0." + id + ":10911")
                 .setAlive(true)
                 .setSilentMs(100);
+    }
+
+    @Test
+    void aReplicaThatCatchesUpShowsItsStepsWithOneEstimate() {
+        WorkProgress.Builder step =
+                WorkProgress.newBuilder().setCatchesUp(true).setDone(1L << 30).setTotal(4L << 30);
+        groups = List.of(group(
+                "a",
+                replica(2)
+                        .setLag(EVERYTHING.toBuilder().setMs(60_000))
+                        .addWork(step.setActivity("copying").setUnit("bytes").setRemainingMs(120_000))
+                        .addWork(step.setActivity("scheduling")
+                                .setUnit("messages")
+                                .setDone(5)
+                                .setTotal(10)
+                                .setRemainingMs(9_000))
+                        .addWork(step.setActivity("indexing").setCatchesUp(false))));
+        String catchUp =
+                "replica 2 is copying (25% of 4.0 GiB), and scheduling (50% of 10 messages); remaining: about 2m";
+
+        ctl.expect(1, "group check a", catchUp);
+        ctl.expect(0, "group describe a", catchUp, "replica 2 is indexing (50% of 10 messages); remaining: about 9");
     }
 
     private static GroupDetails group(String name, ReplicaDetails.Builder slave) {

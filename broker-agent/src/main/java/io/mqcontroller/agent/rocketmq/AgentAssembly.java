@@ -220,7 +220,8 @@ final class AgentAssembly {
                 BrokerLauncher::exitForRebuild);
         losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability, rebuilds);
         replica = new RocketMqBrokerReplica(
-                new RocketMqBrokerReplica.Store(store, replication, roles, health, damageReports, comparer, extent),
+                new RocketMqBrokerReplica.Store(
+                        store, replication, roles, health, damageReports, comparer, extent, launch.work()),
                 tables,
                 writes,
                 services,
@@ -233,6 +234,9 @@ final class AgentAssembly {
         agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
         agent.serveTruncations(losses.truncations());
         admission.learnReplicasFrom(agent::replicas);
+        replication.learnMasterEndFrom(tables::masterLogEnd);
+        replication.reportTo(launch.work(), store);
+        positions.reportTo(launch.work());
     }
 
     private ReplicatedState stateOf(ReplicatedStates.Kind kind, DefaultMessageStore store) {

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.probes.ProbeServer;
@@ -16,6 +17,8 @@ import io.mqcontroller.agent.rocketmq.process.ProxyInProcess;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.runtime.StartReporter;
+import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
@@ -23,7 +26,9 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -71,6 +76,7 @@ final class BrokerLauncher {
         ProbePort probes = new ProbePort(
                 new InetSocketAddress(settings.server().getBindAddress(), agent.get(AgentKeys.PROBE_PORT)),
                 broker::get);
+        AtomicBoolean started = new AtomicBoolean();
         Launch launch;
         try {
             if (arguments.check()) {
@@ -83,14 +89,32 @@ final class BrokerLauncher {
                 return;
             }
             BrokerStoreLock lock = store.lock();
+            WorkMonitor work = monitorWork(settings, agent, login, started::get);
             // Before the store is read, which can take longer than a liveness probe waits.
             probes.open(HandoverFile.existsIn(files.root()));
-            launch = new Launch(settings, login, admission, lock, store.prepare(), probes::close);
+            launch = new Launch(settings, login, admission, lock, store.prepare(), probes::close, work);
         } catch (IOException | UncheckedIOException e) {
             throw StartFailure.of("the store " + files.root() + " cannot be checked or repaired", e);
         }
         broker.set(new AgentBrokerController(launch));
-        start(broker.get(), probes, proxy, arguments.proxyFile());
+        start(broker.get());
+        started.set(true);
+        probes.open(false);
+        announce(broker.get());
+        if (proxy.isPresent()) {
+            proxy.get().start(arguments.proxyFile(), broker.get());
+        }
+    }
+
+    private static WorkMonitor monitorWork(
+            BrokerSettings settings, AgentConfig agent, ControllerAccess login, BooleanSupplier started) {
+        BrokerConfig names = settings.broker();
+        String address = names.getBrokerIP1() + ":" + settings.server().getListenPort();
+        WorkMonitor work = new WorkMonitor(new BrokerLog());
+        work.watch(Work.START, () -> started.getAsBoolean() ? 0 : 1);
+        work.start(new StartReporter(
+                names.getBrokerClusterName(), names.getBrokerName(), address, agent, names::getControllerAddr, login));
+        return work;
     }
 
     private static void requirePod() {
@@ -135,24 +159,21 @@ final class BrokerLauncher {
         }
     }
 
-    private static void start(
-            AgentBrokerController broker, ProbePort probes, Optional<ProxyInProcess> proxy, Optional<Path> proxyFile)
-            throws Exception {
+    private static void start(AgentBrokerController broker) throws Exception {
         LoggedErrors errors = new LoggedErrors(Path.of(System.getProperty("user.home"), "logs", "rocketmqlogs"));
         if (!broker.initialize()) {
             throw StartFailure.of("RocketMQ cannot load the store", errors.describe());
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "mqbroker-shutdown"));
         broker.start();
-        probes.open(false);
+    }
+
+    private static void announce(AgentBrokerController broker) throws InterruptedException {
         BrokerConfig config = broker.getBrokerConfig();
         System.out.printf(
                 "The broker[%s, %s] with agent boot success. serializeType=%s%n",
                 config.getBrokerName(), broker.getBrokerAddr(), RemotingCommand.getSerializeTypeConfigInThisServer());
         problemOfTheStart(broker).ifPresent(problem -> System.out.println("mqbroker: " + problem));
-        if (proxy.isPresent()) {
-            proxy.get().start(proxyFile, broker);
-        }
     }
 
     /** Waits until the broker has a role, or the agent says what keeps it from one, or a while has passed. */

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.runtime.ControllerAccess;
+import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.proto.config.BrokerStoreLock;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,4 +21,5 @@ record Launch(
         BrokerAdmission admission,
         BrokerStoreLock lock,
         Optional<Path> setAside,
-        Runnable closeProbes) {}
+        Runnable closeProbes,
+        WorkMonitor work) {}

@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.HealthReport;
+import io.mqcontroller.agent.core.health.WorkProgress;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -27,6 +28,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
+import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.LogExtent;
@@ -46,7 +48,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
-import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 
@@ -68,6 +69,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
     private final LogExtentWatch extent;
+    private final WorkMonitor work;
     private final BrokerTables tables;
     private final WritesInProgress writes;
     private final MasterServices services;
@@ -101,7 +103,8 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             StoreHealth health,
             DamageReports damageReports,
             Optional<LogComparer> comparer,
-            LogExtentWatch extent) {}
+            LogExtentWatch extent,
+            WorkMonitor work) {}
 
     RocketMqBrokerReplica(
             Store parts,
@@ -123,6 +126,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         damageReports = parts.damageReports();
         comparer = parts.comparer();
         extent = parts.extent();
+        work = parts.work();
         this.tables = tables;
         this.writes = writes;
         this.services = services;
@@ -164,13 +168,9 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         countMessages();
         Set<Long> members = replication.getSyncStateSet();
         List<SlaveProgress> slaves = new ArrayList<>();
-        for (HAConnection connection : replication.getConnectionList()) {
-            AutoSwitchHAConnection slave = (AutoSwitchHAConnection) connection;
-            // Before TRANSFER the slave has not cut its log to this one. A slave whose log is damaged counts as gone
-            // until it is repaired.
-            if (slave.getSlaveId() > 0
-                    && slave.getCurrentState() == HAConnectionState.TRANSFER
-                    && !damageReports.isDamaged(slave.getSlaveId())
+        for (AutoSwitchHAConnection slave : replicating()) {
+            // A slave whose log is damaged counts as gone until it is repaired.
+            if (!damageReports.isDamaged(slave.getSlaveId())
                     && replication
                             .states()
                             .admits(new ReplicatedState.Slave(
@@ -190,6 +190,26 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             }
         }
         return slaves;
+    }
+
+    @Override
+    public List<Long> connectedSlaves() {
+        return roles.leading() == null
+                ? List.of()
+                : replicating().stream().map(AutoSwitchHAConnection::getSlaveId).toList();
+    }
+
+    /** Before TRANSFER a slave has not truncated its log to this one. */
+    private List<AutoSwitchHAConnection> replicating() {
+        return replication.getConnectionList().stream()
+                .map(AutoSwitchHAConnection.class::cast)
+                .filter(slave -> slave.getSlaveId() > 0 && slave.getCurrentState() == HAConnectionState.TRANSFER)
+                .toList();
+    }
+
+    @Override
+    public List<WorkProgress> work() {
+        return work.progress();
     }
 
     /** Counts messages, but not at each call: slaves confirm much more often than their progress is asked for. */

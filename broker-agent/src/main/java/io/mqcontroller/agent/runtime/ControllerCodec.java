@@ -14,6 +14,7 @@ import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.SendTally;
+import io.mqcontroller.agent.core.health.WorkProgress;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.StoreCondition;
@@ -164,6 +165,7 @@ public final class ControllerCodec {
                         status.setDurability(durability(settings).putAllClientSettings(replica.clientSettings())));
         replica.certificateExpiry().ifPresent(end -> status.setCertificateExpiryMs(end.toEpochMilli()));
         replica.cutOff().ifPresent(status::setCutOff);
+        status.addAllWork(messages(replica.work())).addAllConnectedSlaves(replica.connectedSlaves());
         replica.health().ifPresent(health -> status.setHealth(message(health)));
         StoreCondition store = replica.storeCondition().orElse(StoreCondition.HEALTHY);
         // The probe that would update the condition hangs with the disk.
@@ -205,6 +207,24 @@ public final class ControllerCodec {
                 .setKnown(known)
                 .setCandidacy(candidacy())
                 .build();
+    }
+
+    static List<io.mqcontroller.proto.controller.WorkProgress> messages(List<WorkProgress> steps) {
+        return steps.stream().map(ControllerCodec::message).toList();
+    }
+
+    private static io.mqcontroller.proto.controller.WorkProgress message(WorkProgress step) {
+        var message = io.mqcontroller.proto.controller.WorkProgress.newBuilder()
+                .setCode(step.work().name())
+                .setActivity(step.work().activity())
+                .setDone(step.done())
+                .setTotal(step.total())
+                .setUnit(step.work().unit())
+                .setElapsedMs(step.elapsedMs())
+                .setStalled(step.stalled())
+                .setCatchesUp(step.work().catchesUp());
+        step.remainingMs().ifPresent(message::setRemainingMs);
+        return message.build();
     }
 
     private static ReplicaHealth.Builder message(HealthReport health) {

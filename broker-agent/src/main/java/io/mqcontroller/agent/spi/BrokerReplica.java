@@ -7,6 +7,7 @@ import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.HealthReport;
+import io.mqcontroller.agent.core.health.WorkProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -197,6 +198,19 @@ public interface BrokerReplica {
     /** What the broker measures of its sends, its disk and its peers; empty if unknown. From any thread, and without blocking. */
     default Optional<HealthReport> health() {
         return Optional.empty();
+    }
+
+    /** The broker's long steps that are under way, for operators. From any thread, and without blocking. */
+    default List<WorkProgress> work() {
+        return List.of();
+    }
+
+    /**
+     * The slaves that replicate this master's log, for operators. That includes those which {@link #slaves} omits because they may not join
+     * the SyncStateSet yet. From any thread, and without blocking.
+     */
+    default List<Long> connectedSlaves() {
+        return List.of();
     }
 
     /** The broker's release, for {@code mqctl features} and {@code mqctl doctor}; empty if unknown. From any thread. */

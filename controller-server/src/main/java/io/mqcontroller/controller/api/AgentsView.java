@@ -41,4 +41,10 @@ public record AgentsView(
         everySlave = List.copyOf(everySlave);
         alarmingLogs = List.copyOf(alarmingLogs);
     }
+
+    public long slavesCopying() {
+        return everySlave.stream()
+                .filter(slave -> slave.state() == SlaveView.State.COPYING)
+                .count();
+    }
 }

@@ -13,6 +13,7 @@ import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
+import io.mqcontroller.proto.controller.StartingBroker;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,6 +68,9 @@ public interface ControllerService {
      * group as it is before the election.
      */
     CompletionStage<Reply<AssessedView>> brokerEnded(BrokerEnded ended);
+
+    /** Notes how far a broker has come with its start, for operators only. Returns the same report. */
+    CompletionStage<Reply<BrokerStarting>> brokerStarting(BrokerStarting starting);
 
     /**
      * A planned switch-over: writes are paused until the replica has everything, and go on with it as master. Answered when it is
@@ -165,6 +169,9 @@ public interface ControllerService {
 
     /** @param masterEpoch under which it was master */
     record BrokerEnded(GroupKey group, BrokerId id, int masterEpoch) {}
+
+    /** Describes a broker that is loading its store. */
+    record BrokerStarting(GroupKey group, StartingBroker report) {}
 
     /**
      * An agent's heartbeat.

@@ -11,6 +11,8 @@ public record SlaveView(GroupKey group, BrokerId id, State state, SlaveLag lag) 
         RUNNING,
         /** Alive, and not in the SyncStateSet. */
         OUT_OF_SYNC,
+        /** Outside the SyncStateSet, and catching up. */
+        COPYING,
         /** The master's agent does not see the slave connected. */
         DISCONNECTED,
         /** Without a heartbeat. */

@@ -20,6 +20,7 @@ import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveStatus;
+import io.mqcontroller.proto.controller.WorkProgress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 
 /** Table of the newest status of each agent. Soft state of the leader. */
 public final class AgentStatuses {
@@ -77,6 +79,11 @@ public final class AgentStatuses {
     private static final int MAX_GROUPS_WITH_SENDS = 100;
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
+    private final StartingBrokers starting = new StartingBrokers();
+
+    public StartingBrokers starting() {
+        return starting;
+    }
 
     /** Takes a heartbeat in; returns how often the agent has fenced its broker since the one before. */
     public long take(ReplicaKey key, AgentHeartbeat heartbeat) {
@@ -113,6 +120,22 @@ public final class AgentStatuses {
                 .flatMap(said -> said.status.getSlavesList().stream()
                         .filter(slave -> slave.getBrokerId() == id.value())
                         .findFirst());
+    }
+
+    /** Whether the master's agent reports a replication connection of this slave, which may not be admitted yet. */
+    public boolean isConnected(BrokerGroup group, BrokerId id) {
+        return group.master()
+                .map(master -> agents.get(new ReplicaKey(group.key(), master)))
+                .filter(said -> said.status.getConnectedSlavesList().contains(id.value()))
+                .isPresent();
+    }
+
+    /** Whether a slave outside the SyncStateSet reports that it is catching up, and has not stalled. */
+    public boolean isCatchingUp(BrokerGroup group, BrokerId id) {
+        Said said = group.syncStateSet().contains(id) ? null : agents.get(new ReplicaKey(group.key(), id));
+        return said != null
+                && said.status.getWorkList().stream().anyMatch(WorkProgress::getCatchesUp)
+                && said.status.getWorkList().stream().noneMatch(step -> step.getCatchesUp() && step.getStalled());
     }
 
     public static boolean isLogDamaged(AgentStatus status) {
@@ -263,12 +286,20 @@ public final class AgentStatuses {
                 shortestLeaseMs,
                 count(slaves, SlaveLag.Source.CONNECTED),
                 count(slaves, SlaveLag.Source.NOT_CONNECTED),
-                slaves.stream().mapToLong(slave -> slave.lag().ms()).max().orElse(-1),
-                slaves.stream().mapToLong(slave -> slave.lag().bytes()).max().orElse(-1),
+                longest(slaves, SlaveLag::ms),
+                longest(slaves, SlaveLag::bytes),
                 slaves,
                 alarmingLogs,
                 firstToExpire(),
                 recentSends());
+    }
+
+    /** The lag of a slave that is copying is expected, and would hide that of the others. */
+    private static long longest(List<SlaveView> slaves, ToLongFunction<SlaveLag> lag) {
+        return slaves.stream()
+                .mapToLong(slave -> slave.state() == SlaveView.State.COPYING ? 0 : lag.applyAsLong(slave.lag()))
+                .max()
+                .orElse(-1);
     }
 
     private List<GroupSends> recentSends() {

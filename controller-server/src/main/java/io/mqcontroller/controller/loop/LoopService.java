@@ -99,6 +99,11 @@ public final class LoopService implements ControllerService {
     }
 
     @Override
+    public CompletionStage<Reply<BrokerStarting>> brokerStarting(BrokerStarting starting) {
+        return ask(RequestHandler::brokerStarting, starting);
+    }
+
+    @Override
     public CompletionStage<Reply<Elected>> switchOver(SwitchOver request) {
         return ask(RequestHandler::switchOver, request);
     }

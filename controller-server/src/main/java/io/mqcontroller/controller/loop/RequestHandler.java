@@ -222,6 +222,12 @@ final class RequestHandler {
         endedBrokers.answer(ended, answer);
     }
 
+    void brokerStarting(
+            ControllerService.BrokerStarting starting, Consumer<Reply<ControllerService.BrokerStarting>> answer) {
+        agents.starting().take(starting.group(), starting.report(), clock.nowMs());
+        answer.accept(new Reply.Done<>(starting));
+    }
+
     /** Takes in a heartbeat that can't be answered: its sender is alive all the same. */
     void hearOnly(ControllerService.AgentHeartbeat heartbeat) {
         agentHeartbeats.takeIn(heartbeat);

@@ -110,7 +110,17 @@ public final class GroupInspection {
                 reply.addUnregistered(StateMessages.of(key, lifecycle));
             }
         });
+        if (!more) {
+            reply.addAllStarting(agents.starting()
+                    .matching((key, address) -> hasName(query, key) && !isReplica(state, key, address), clock.nowMs()));
+        }
         return reply.build();
+    }
+
+    private static boolean isReplica(ClusterMetadata state, GroupKey key, String address) {
+        return state.group(key).stream()
+                .flatMap(group -> group.replicas().values().stream())
+                .anyMatch(replica -> replica.address().equals(address));
     }
 
     private static boolean matches(GroupQuery query, GroupKey key) {
@@ -274,6 +284,12 @@ public final class GroupInspection {
         life.through().forEach(node -> message.addHeardThrough(node.value()));
         agents.roleOf(key).ifPresent(role -> message.setRole(AgentRole.valueOf(role.name())));
         agents.of(key).ifPresent(status -> addStatus(message, status));
+        if (!report.alive()) {
+            message.clearWork();
+            agents.starting()
+                    .at(group.key(), replica.address(), report.silentMs(), clock.nowMs())
+                    .ifPresent(start -> message.addAllWork(start.getWorkList()));
+        }
         agents.asSlave(group, id).ifPresent(slave -> message.setLagKnown(true)
                 .setLagBytes(slave.getLagBytes())
                 .setLagMs(slave.getLagMs())
@@ -288,7 +304,8 @@ public final class GroupInspection {
                 .setBrokerVersion(status.getBrokerVersion())
                 .setBrokerVersionWarning(status.getBrokerVersionWarning())
                 .setCertificateExpiryMs(status.getCertificateExpiryMs())
-                .setCutOff(status.getCutOff());
+                .setCutOff(status.getCutOff())
+                .addAllWork(status.getWorkList());
         if (status.hasHealth()) {
             message.setHealth(status.getHealth());
         }

@@ -87,10 +87,10 @@ public final class SlaveLags {
         if (!role.equals(Optional.of(AgentRole.MASTER))) {
             return byHeartbeats;
         }
-        // The agent lists the slaves that have a connection.
+        // The agent measures only the slaves that may join the SyncStateSet.
         Optional<SlaveStatus> seen = agents.asSlave(group, id);
         if (seen.isEmpty()) {
-            return byHeartbeats.from(Source.NOT_CONNECTED);
+            return byHeartbeats.from(agents.isConnected(group, id) ? Source.CONNECTED : Source.NOT_CONNECTED);
         }
         SlaveStatus slave = seen.get();
         Source source = slave.getConnected() ? Source.CONNECTED : Source.NOT_CONNECTED;
@@ -103,6 +103,10 @@ public final class SlaveLags {
                         slave.hasLagMessages() ? slave.getLagMessages() : -1,
                         0,
                         source);
+    }
+
+    boolean isCatchingUp(BrokerGroup group, BrokerId id) {
+        return agents.isCatchingUp(group, id);
     }
 
     private SlaveLag byHeartbeats(BrokerGroup group, BrokerId id, long nowMs) {

@@ -125,6 +125,8 @@ public final class ViewBuilder {
             return SlaveView.State.DEAD;
         } else if (lag.source() == SlaveLag.Source.NOT_CONNECTED) {
             return SlaveView.State.DISCONNECTED;
+        } else if (lags.isCatchingUp(group, id)) {
+            return SlaveView.State.COPYING;
         }
         boolean inPlace =
                 group.syncStateSet().members().contains(id) || liveness.fitnessOf(group.key(), id) == Fitness.LEARNER;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class Waiting {
     private static final long INTERVAL_MS = 250;
 
-    /** How often a line is repeated in which only an age has grown. */
+    /** How often a line is repeated in which only an age or the progress of a long step has grown. */
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final PrintStream err;
@@ -91,8 +91,8 @@ public final class Waiting {
 
     /** Shows progress if a person is watching. */
     public void say(String progress) {
-        boolean onlyAges =
-                progress.replaceAll("\\d+", "").equals(said.replaceAll("\\d+", "")) && progress.contains(" ago");
+        boolean onlyAges = progress.replaceAll("\\d+", "").equals(said.replaceAll("\\d+", ""))
+                && (progress.contains(" ago") || progress.contains("% of ") || progress.contains(" so far"));
         if (terminal && !progress.equals(said) && !(onlyAges && System.nanoTime() - saidNanos < REPEAT_NANOS)) {
             said = progress;
             saidNanos = System.nanoTime();

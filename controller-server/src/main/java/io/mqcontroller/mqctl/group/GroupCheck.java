@@ -54,7 +54,7 @@ public record GroupCheck(Duration maxAge, long maxBehind) {
         for (ReplicaDetails replica : group.getReplicasList()) {
             String trouble = troubleOf(group, replica);
             if (selected.test(replica) && !trouble.isEmpty()) {
-                troubles.add("replica " + replica.getBrokerId() + " " + trouble);
+                troubles.add(WorkReports.catchUp(replica).orElse("replica " + replica.getBrokerId() + " " + trouble));
             }
         }
         return troubles;

@@ -213,6 +213,7 @@ public final class GroupReports {
                         "replica " + replica.getBrokerId() + " is not in sync: " + replica.getNotInSync(),
                         Tone.WARNING));
         group.getReplicasList().forEach(replica -> describeFitness(report, replica));
+        WorkReports.addTo(report, group);
         group.getReplicasList().stream()
                 .filter(LogCheck::isDamaged)
                 .forEach(replica -> report.line(

@@ -82,6 +82,9 @@ public final class Groups {
                             + found.getUnregisteredList().stream()
                                     .map(past -> Phases.line(past) + "; ")
                                     .collect(Collectors.joining())
+                            + found.getStartingList().stream()
+                                    .map(broker -> WorkReports.line(broker) + "; ")
+                                    .collect(Collectors.joining())
                             + "\"mqctl group list\" lists all groups");
         }
         requireOne(

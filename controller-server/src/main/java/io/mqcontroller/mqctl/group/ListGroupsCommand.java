@@ -39,6 +39,9 @@ public final class ListGroupsCommand extends SessionCommand {
         if (!troubled && session().isForPeople()) {
             listing.getUnregisteredList().forEach(lifecycle -> report.line(Phases.line(lifecycle)));
         }
+        if (session().isForPeople()) {
+            listing.getStartingList().forEach(broker -> report.line(WorkReports.line(broker)));
+        }
         session()
                 .print(report.field(
                         "unregistered",

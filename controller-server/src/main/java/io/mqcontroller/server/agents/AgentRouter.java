@@ -247,6 +247,11 @@ final class AgentRouter {
                         answer,
                         service.brokerEnded(requests.brokerEnded(frame.getBrokerEnded())),
                         AgentAnswers::assessed);
+            case STARTING ->
+                answer(
+                        answer,
+                        service.brokerStarting(requests.brokerStarting(frame.getStarting())),
+                        (done, noted) -> {});
             case ALTER_SYNC_STATE_SET ->
                 answer(
                         answer,

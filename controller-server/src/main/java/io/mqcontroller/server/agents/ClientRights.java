@@ -16,8 +16,14 @@ final class ClientRights {
     static Right of(ClientFrame frame) {
         return switch (frame.getKindCase()) {
             case HELLO, PROOF, KIND_NOT_SET -> Right.NONE;
-            case NEXT_BROKER_ID, APPLY_BROKER_ID, REGISTER, HEARTBEAT, ALTER_SYNC_STATE_SET, BROKER_ENDED, TRUNCATION ->
-                Right.BROKER;
+            case NEXT_BROKER_ID,
+                    APPLY_BROKER_ID,
+                    REGISTER,
+                    HEARTBEAT,
+                    ALTER_SYNC_STATE_SET,
+                    BROKER_ENDED,
+                    STARTING,
+                    TRUNCATION -> Right.BROKER;
             // Agents let the controller choose; who names the new master is an operator.
             case ELECT_MASTER -> frame.getElectMaster().getDesignate() ? Right.OPERATE : Right.BROKER;
             case GROUP, CLUSTER, MEMBERS -> Right.LOOK_UP;
@@ -36,6 +42,7 @@ final class ClientRights {
             case ALTER_SYNC_STATE_SET ->
                 Optional.of(frame.getAlterSyncStateSet().getGroup());
             case BROKER_ENDED -> Optional.of(frame.getBrokerEnded().getGroup());
+            case STARTING -> Optional.of(frame.getStarting().getGroup());
             case ELECT_MASTER -> Optional.of(frame.getElectMaster().getGroup());
             case GROUP -> Optional.of(frame.getGroup().getGroup());
             case HELLO, PROOF, KIND_NOT_SET, CLUSTER, MEMBERS, MEMBERSHIP, SWITCH_OVER, DRAIN, OPERATOR, TRUNCATION ->

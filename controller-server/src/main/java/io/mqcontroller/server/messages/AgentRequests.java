@@ -6,6 +6,7 @@ import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
 import io.mqcontroller.controller.api.ControllerService.AlterSyncStateSet;
 import io.mqcontroller.controller.api.ControllerService.ApplyBrokerId;
 import io.mqcontroller.controller.api.ControllerService.BrokerEnded;
+import io.mqcontroller.controller.api.ControllerService.BrokerStarting;
 import io.mqcontroller.controller.api.ControllerService.CleanBrokers;
 import io.mqcontroller.controller.api.ControllerService.CompareLogs;
 import io.mqcontroller.controller.api.ControllerService.DismissLosses;
@@ -48,6 +49,7 @@ import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.ReplicaTruncationRequest;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.proto.controller.SlaveStatus;
+import io.mqcontroller.proto.controller.StartingBroker;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
@@ -224,6 +226,12 @@ public final class AgentRequests {
                 group(request.getGroup()),
                 id("broker_id", request.getBrokerId()),
                 atLeast(0, "master_epoch", request.getMasterEpoch()));
+    }
+
+    public BrokerStarting brokerStarting(StartingBroker report) throws BadRequestException {
+        GroupKey group = group(report.getGroup());
+        address("address", report.getAddress());
+        return new BrokerStarting(group, StatusBounds.bound(report));
     }
 
     public AlterSyncStateSet alterSyncStateSet(AlterSyncStateSetRequest request) throws BadRequestException {

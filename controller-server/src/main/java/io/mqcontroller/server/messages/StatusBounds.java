@@ -6,6 +6,7 @@ import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SlaveStatus;
+import io.mqcontroller.proto.controller.StartingBroker;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,6 +50,10 @@ final class StatusBounds {
             bounded.setHealth(lastHealth);
         }
         return bounded.build();
+    }
+
+    static StartingBroker bound(StartingBroker report) {
+        return (StartingBroker) bound((Message) report);
     }
 
     private static Message bound(Message message) {

@@ -31,7 +31,7 @@ public final class ApacheHaMetrics {
                 metrics);
         status = gauge(
                 "rocketmq.broker.status",
-                "Always 1. The status label is RUNNING, OUT_OF_SYNC, DISCONNECTED or DEAD.",
+                "Always 1. The status label is RUNNING, COPYING, OUT_OF_SYNC, DISCONNECTED or DEAD.",
                 metrics);
         metrics.beforeEachPage(this::refresh);
     }

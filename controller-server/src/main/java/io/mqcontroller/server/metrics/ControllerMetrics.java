@@ -210,14 +210,19 @@ public final class ControllerMetrics implements ControllerObserver {
                 view,
                 AgentsView::slavesNotConnected);
         gaugeOfAgents(
+                "slaves.copying",
+                "Slaves outside the SyncStateSet that are catching up.",
+                view,
+                AgentsView::slavesCopying);
+        gaugeOfAgents(
                 "slave.lag.bytes.max",
-                "Largest replication lag of any slave, in bytes.",
+                "Largest replication lag of any slave that is not copying, in bytes.",
                 view,
                 agents -> agents.longestLagBytes() < 0 ? Double.NaN : agents.longestLagBytes());
         metrics.gauge(
                 "slave.lag.max",
                 "seconds",
-                "Longest time since any slave was last caught up with its master. Leader only.",
+                "Longest time since any slave that is not copying was last caught up with its master. Leader only.",
                 view,
                 v -> onlyLeading(
                         v.get(),

@@ -219,4 +219,9 @@ public final class FakeControllerService implements ControllerService {
                 ? CompletableFuture.completedFuture(new Reply.Done<>(value))
                 : (CompletionStage<Reply<T>>) told;
     }
+
+    @Override
+    public CompletionStage<Reply<BrokerStarting>> brokerStarting(BrokerStarting starting) {
+        return answer(starting, starting);
+    }
 }

@@ -84,7 +84,10 @@ class AgedStoreIT {
         slave.close();
         Folders.empty(slave.store());
         slave.start();
-        servers.await("the copy reports its remaining time", 300, () -> slave.hasLogged("min remain"));
+        servers.await(
+                "the copy reports its remaining time",
+                300,
+                () -> slave.hasLogged("is copying its master's commit log"));
         servers.awaitAllInSync(600);
     }
 }

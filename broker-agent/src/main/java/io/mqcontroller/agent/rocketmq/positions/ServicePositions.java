@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
@@ -7,11 +8,13 @@ import io.mqcontroller.agent.rocketmq.positions.Progress.Key;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Kind;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.runtime.AgentFailure;
+import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
@@ -35,6 +38,7 @@ public final class ServicePositions implements ReplicatedState {
     private final Optional<TimerMessageStore> timer;
     private final LiveProgress live;
     private final RetentionHold hold;
+    private final AtomicLong uncheckedTimerBytes = new AtomicLong();
     private volatile Optional<ProgressRewind> rewind = Optional.empty();
 
     /** Empty unless the broker schedules with its timer wheel. */
@@ -50,12 +54,19 @@ public final class ServicePositions implements ReplicatedState {
                 .orElse(Long.MAX_VALUE));
     }
 
+    public void reportTo(WorkMonitor monitor) {
+        monitor.watch(Work.CHECK_TIMER, uncheckedTimerBytes::get);
+        monitor.watch(
+                Work.SCHEDULE_TIMERS,
+                () -> scheduler.map(TimerScheduler::unscheduled).orElse(0L));
+    }
+
     /** To be called when the broker has loaded its store, and before it starts. */
     public void onLoaded() {
         // Older releases have no getter for this key.
         if (!Boolean.parseBoolean(
                 MixAll.object2Properties(store.getMessageStoreConfig()).getProperty("timerRocksDBEnable"))) {
-            scheduler = timer.map(TimerScheduler::addTo);
+            scheduler = timer.map(loaded -> TimerScheduler.addTo(loaded, uncheckedTimerBytes::set));
         }
         ((AgentStoreConfig) store.getMessageStoreConfig()).limitExpiryBy(hold::expirableFiles);
     }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.timer.TimerLog;
@@ -59,8 +60,9 @@ final class TimerRecovery {
     }
 
     /** Returns the position in the queue from which messages must be scheduled. */
-    long run() {
-        long end = linkAccepted();
+    long run(LongConsumer unchecked) {
+        long end = linkAccepted(unchecked);
+        unchecked.accept(0);
         wheel.replaceWheel();
         metrics.replaceMetrics();
         if (end < files.end()) {
@@ -72,9 +74,10 @@ final class TimerRecovery {
     }
 
     /** Returns where the accepted entries end. */
-    private long linkAccepted() {
+    private long linkAccepted(LongConsumer unchecked) {
         long end = files.begin();
         for (List<Entry> entries = files.from(end); !entries.isEmpty(); entries = files.from(end)) {
+            unchecked.accept(files.end() - end);
             for (Entry entry : entries) {
                 if (!accept(entry)) {
                     return end;

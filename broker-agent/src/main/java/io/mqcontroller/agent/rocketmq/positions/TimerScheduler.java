@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -39,6 +40,7 @@ public final class TimerScheduler {
     private final TimerSlots slots;
     private final MissedRolls missedRolls;
     private final PendingCursor pending;
+    private final LongConsumer unchecked;
 
     /** The missed rolls that this master has yet to make up for. */
     private final Queue<Entry> rollsToMake = new ConcurrentLinkedQueue<>();
@@ -72,7 +74,8 @@ public final class TimerScheduler {
     private volatile long neededFrom;
     private long neededFromNanos = System.nanoTime();
 
-    private TimerScheduler(TimerMessageStore timer) {
+    private TimerScheduler(TimerMessageStore timer, LongConsumer unchecked) {
+        this.unchecked = unchecked;
         this.timer = timer;
         checkpoint = timer.getTimerCheckpoint();
         queue = new TimerQueue(timer.getMessageStore());
@@ -86,7 +89,12 @@ public final class TimerScheduler {
 
     /** Checks the files of a timer that is loaded and not started. */
     public static TimerScheduler addTo(TimerMessageStore timer) {
-        TimerScheduler scheduler = new TimerScheduler(timer);
+        return addTo(timer, bytes -> {});
+    }
+
+    /** @param unchecked is told how many bytes of the timer log a check has yet to read */
+    static TimerScheduler addTo(TimerMessageStore timer, LongConsumer unchecked) {
+        TimerScheduler scheduler = new TimerScheduler(timer, unchecked);
         timer.setEnqueueGetService(scheduler.reader);
         timer.setEnqueuePutService(scheduler.writer);
         if (scheduler.checkpoint instanceof SyncedCheckpoint synced) {
@@ -190,8 +198,13 @@ public final class TimerScheduler {
         neededFromNanos = System.nanoTime();
     }
 
+    /** How many of the messages that the master has scheduled are missing here. Does not block. */
+    long unscheduled() {
+        return leading ? 0 : checkpoint.getMasterTimerQueueOffset() - timer.getQueueOffset();
+    }
+
     Optional<String> problem() {
-        return !leading && checkpoint.getMasterTimerQueueOffset() - timer.getQueueOffset() > MAX_BACKLOG
+        return unscheduled() > MAX_BACKLOG
                 ? Optional.of("it is still scheduling the master's timed messages")
                 : Optional.empty();
     }
@@ -263,7 +276,7 @@ public final class TimerScheduler {
         long readMs = checkpoint.getLastReadTimeMs();
         missedRolls.forgetAfter(TimerQueue.NO_ENTRY);
         missedRolls.continueAt(readMs - slots.slackMs());
-        moveTo(new TimerRecovery(timer, queue, files, missedRolls, trustedUntil).run());
+        moveTo(new TimerRecovery(timer, queue, files, missedRolls, trustedUntil).run(unchecked));
         pending.onTruncation();
         // Before the next checkpoint, which would otherwise move back by these slots.
         for (long slotMs = missedRolls.checkedUntilMs(); slotMs <= readMs; slotMs += slots.precisionMs()) {

@@ -36,7 +36,7 @@ record HiddenBacklog(DefaultMessageStore store, StoreQueues queues) {
         }
         Map<QueueId, RebuildPlan.Replay> hidden = new HashMap<>();
         Set<QueueId> restarted = new HashSet<>();
-        new LogMessages(store).forEach(0, indexedFrom, message -> {
+        queues.scan(0, indexedFrom, message -> {
             // A topic without a configuration was deleted.
             if (store.getTopicConfig(message.getTopic()).isPresent()
                     || TopicValidator.isSystemTopic(message.getTopic())) {

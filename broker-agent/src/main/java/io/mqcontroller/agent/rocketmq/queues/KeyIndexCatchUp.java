@@ -36,9 +36,9 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
     private final Object stepping = new Object();
 
     private volatile boolean behind;
-    private boolean started;
+    private volatile boolean started;
     private long skippedUntil;
-    private long next;
+    private volatile long next;
 
     KeyIndexCatchUp(DefaultMessageStore store, StoreQueues queues) {
         this.store = store;
@@ -60,6 +60,10 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
 
     boolean isBehind() {
         return behind;
+    }
+
+    long unindexedBytes() {
+        return behind && started ? store.getReputFromOffset() - next : 0;
     }
 
     @Override

@@ -20,11 +20,6 @@ record LogMessages(DefaultMessageStore store) {
         return read(position, new LogRanges(store).sizeAt(position));
     }
 
-    /** Visits the unexpired messages from a position up to the dispatcher's. */
-    void forEachDispatched(long from, Visitor visitor) throws IOException {
-        forEach(from, store.getReputFromOffset(), visitor);
-    }
-
     /** Visits the unexpired messages that begin in this range, and returns the position after them. */
     long forEach(long from, long end, Visitor visitor) throws IOException {
         LogRanges log = new LogRanges(store);

@@ -54,6 +54,7 @@ final class QueueFollower {
     private long repairRetryMs = RETRY_MS;
     private volatile long completed;
     private volatile boolean served;
+    private volatile int queuesToRebuild;
     private volatile String problem = NOT_COMPARED;
 
     /** @param request the last call of {@link #compareNow} before the states were requested */
@@ -87,6 +88,10 @@ final class QueueFollower {
     /** Whether the master serves its queues, and their states equal this slave's. */
     boolean hasEqualStates() {
         return served && problem.isEmpty();
+    }
+
+    int queuesToRebuild() {
+        return queuesToRebuild;
     }
 
     MasterQueues master() {
@@ -231,11 +236,15 @@ final class QueueFollower {
         List<Map<QueueId, QueueState>> batches = repair.batches(guard.replaceable(different, comparison(first)));
         guard.onCompared(different);
         Optional<String> unrepaired = Optional.empty();
+        int toRebuild = batches.stream().mapToInt(Map::size).sum();
         for (int i = 0; i < batches.size() && !loop.isEnded(); i++) {
+            queuesToRebuild = toRebuild;
             Set<QueueId> batch = batches.get(i).keySet();
             Optional<String> left = rebuild(batch, i == 0 ? first : refreshed(first, batch));
             unrepaired = unrepaired.or(() -> left);
+            toRebuild -= batch.size();
         }
+        queuesToRebuild = 0;
         maintenance.checkpoints().updateIfRebuilt();
         return unrepaired;
     }

@@ -108,7 +108,7 @@ final class QueueRebuild {
             }
             newerFrom.put(id, Math.max(asOf, state.lastPosition() + 1));
         }
-        new LogMessages(store).forEachDispatched(asOf, message -> append(message, newerFrom, empty));
+        queues.scanDispatched(asOf, message -> append(message, newerFrom, empty));
         queues.finishAppended();
         queues.sync(newerFrom.keySet());
         if (!queues.areWritable()) {

@@ -70,8 +70,8 @@ record QueueRecovery(DefaultMessageStore store, StoreQueues queues) {
         Set<QueueId> damaged = new HashSet<>(checkpoint.states().keySet());
         damaged.addAll(queues.all());
         damaged.removeIf(id -> isIntact(id, expected(id, checkpoint), checkpoint.asOf()));
-        new LogMessages(store).forEachDispatched(checkpoint.asOf(), message -> queues.entriesOf(message)
-                .forEach((id, entry) -> {
+        queues.scanDispatched(
+                checkpoint.asOf(), message -> queues.entriesOf(message).forEach((id, entry) -> {
                     if (!has(id, entry.offset(), entry.position())) {
                         damaged.add(id);
                     }

@@ -63,7 +63,7 @@ record QueueTailRepair(DefaultMessageStore store, StoreQueues queues) {
     }
 
     private void append(Map<QueueId, Long> missingFrom) throws IOException {
-        new LogMessages(store).forEachDispatched(Collections.min(missingFrom.values()), message -> {
+        queues.scanDispatched(Collections.min(missingFrom.values()), message -> {
             for (Map.Entry<QueueId, QueueEntry> entry :
                     queues.entriesOf(message).entrySet()) {
                 QueueId id = entry.getKey();

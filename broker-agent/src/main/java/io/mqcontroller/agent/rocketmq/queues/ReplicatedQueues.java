@@ -1,10 +1,12 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.rocketmq.compat.QueueRemovals;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.Deletions;
 import io.netty.channel.ChannelHandlerContext;
@@ -132,6 +134,15 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         maintenance.start();
         entries.start();
         keyIndex.start();
+    }
+
+    public void reportTo(WorkMonitor monitor) {
+        monitor.watch(Work.LOAD_QUEUES, queues::unloaded);
+        monitor.watch(Work.RESTORE_QUEUES, queues::unscannedBytes);
+        monitor.watch(Work.REBUILD_QUEUES, () -> Optional.ofNullable(follower)
+                .map(QueueFollower::queuesToRebuild)
+                .orElse(0));
+        monitor.watch(Work.INDEX_KEYS, keyIndex::unindexedBytes);
     }
 
     /** Whether the index by key still lacks messages, as it does for a while after a crash. */

@@ -42,6 +42,7 @@ final class StoreQueues {
     private final Deletions deletions;
     private final QueueEnds ends = new QueueEnds();
     private volatile boolean loaded;
+    private volatile long unscannedBytes;
 
     StoreQueues(DefaultMessageStore store, Deletions deletions) {
         this.deletions = deletions;
@@ -287,6 +288,37 @@ final class StoreQueues {
     /** Nothing is cached before this call, because RocketMQ's recovery truncates queues unannounced. */
     void onLoaded() {
         loaded = true;
+    }
+
+    /** How many queues with files RocketMQ's recovery has not read yet. Does not block. */
+    long unloaded() {
+        return loaded
+                ? 0
+                : QueueFiles.allOf(store).stream()
+                        .filter(files -> files.queue().getMaxPhysicOffset() < 0
+                                && !files.files().getMappedFiles().isEmpty())
+                        .count();
+    }
+
+    /** Visits the messages in this range to restore their entries, which can take long. One scan runs at a time. */
+    void scan(long from, long end, LogMessages.Visitor visitor) throws IOException {
+        try {
+            new LogMessages(store).forEach(from, end, message -> {
+                unscannedBytes = end - message.getCommitLogOffset();
+                visitor.visit(message);
+            });
+        } finally {
+            unscannedBytes = 0;
+        }
+    }
+
+    /** The same up to the dispatcher's position. */
+    void scanDispatched(long from, LogMessages.Visitor visitor) throws IOException {
+        scan(from, store.getReputFromOffset(), visitor);
+    }
+
+    long unscannedBytes() {
+        return unscannedBytes;
     }
 
     /** To be called when the commit log is truncated at this position, and before it grows again. */

@@ -81,14 +81,13 @@ final class UnsyncedEntries {
                 : logEnd;
         if (!finished) {
             checkEnds();
-            LogMessages log = new LogMessages(store);
-            log.forEach(synced, Math.min(checkedFrom, logEnd), message -> {
+            queues.scan(synced, Math.min(checkedFrom, logEnd), message -> {
                 if (checkpoint.isPresent()) {
                     truncateAtGap(message);
                 }
                 repair.correct(message);
             });
-            log.forEach(Math.max(synced, Math.max(checkedFrom, checkedUntil)), logEnd, repair::correct);
+            queues.scan(Math.max(synced, Math.max(checkedFrom, checkedUntil)), logEnd, repair::correct);
             finished = true;
         }
         return Math.min(synced, logEnd);

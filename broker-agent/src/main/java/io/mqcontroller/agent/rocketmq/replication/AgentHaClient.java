@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.common.utils.NetworkUtil;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -51,10 +53,11 @@ class AgentHaClient extends WakeableHaClient {
     private final SlaveLogPreparation preparation;
     private final StoreReserve reserve;
     private final BooleanSupplier inSyncStateSet;
+    private volatile LongSupplier heardMasterEnd = () -> 0;
     private volatile BooleanSupplier dispensable = () -> false;
     private final TopicGuard topics;
     private final SlaveAuthentication authentication;
-    private HaHandshake handshake;
+    private volatile HaHandshake handshake;
     /** Empty before the handshake of a connection is over. */
     private Optional<CopyCheck> copied = Optional.empty();
 
@@ -62,7 +65,7 @@ class AgentHaClient extends WakeableHaClient {
     private Optional<SyncedConfirmations> synced = Optional.empty();
 
     private long connectedNanos;
-    /** Decided when the first bytes of a connection have come, because an empty log does not know where the master's begins. */
+    /** Begins when the first bytes of a connection have come, because an empty log does not know where the master's begins. */
     private volatile Optional<BulkCopy> bulk = Optional.empty();
 
     private long endAtHandshake;
@@ -88,9 +91,10 @@ class AgentHaClient extends WakeableHaClient {
         reserve = new StoreReserve(store);
     }
 
-    /** @param groupWritesWithoutThisSlave must not block */
-    void limitRateWhile(BooleanSupplier groupWritesWithoutThisSlave) {
-        dispensable = groupWritesWithoutThisSlave;
+    /** Neither may block. */
+    void paceBy(LongSupplier masterEnd, BooleanSupplier groupHasItsMinimum) {
+        heardMasterEnd = masterEnd;
+        dispensable = () -> !inSyncStateSet.getAsBoolean() && groupHasItsMinimum.getAsBoolean();
     }
 
     /** RocketMQ warns of each failure, so the quick retries happen here. A client that is stopped has not failed. */
@@ -167,22 +171,37 @@ class AgentHaClient extends WakeableHaClient {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         if (end > endAtHandshake) {
             endAtHandshake = Long.MAX_VALUE;
-            bulk = BulkCopy.of(end, handshake.logEnd(), nowMs);
+            bulk = Optional.of(new BulkCopy(end, masterEnd(), nowMs));
         }
         if (bulk.isPresent()) {
             long limit = dispensable.getAsBoolean()
                     ? store.getMessageStoreConfig().getMaxHaTransferByteInSecond()
                     : Long.MAX_VALUE;
-            long pauseMs = bulk.get().pauseMs(end, limit, nowMs);
+            long pauseMs = bulk.get().pauseMs(end, masterEnd(), limit, nowMs);
             if (pauseMs > 0) {
                 super.waitForRunning(Math.min(pauseMs, MAX_PAUSE_MS));
             }
         }
     }
 
-    /** How far the copy of a large backlog is. */
-    Optional<String> copyProgress() {
-        return getCurrentState() == HAConnectionState.TRANSFER ? bulk.flatMap(BulkCopy::progress) : Optional.empty();
+    private long masterEnd() {
+        return Math.max(handshake.logEnd(), heardMasterEnd.getAsLong());
+    }
+
+    /** The lag of a slave that replicates outside the SyncStateSet; otherwise 0. For any thread. */
+    long uncopiedBytes() {
+        return !isStopped()
+                        && getCurrentState() == HAConnectionState.TRANSFER
+                        && bulk.isPresent()
+                        && !inSyncStateSet.getAsBoolean()
+                ? Math.max(0, masterEnd() - store.getMaxPhyOffset())
+                : 0;
+    }
+
+    Optional<String> backlogProblem() {
+        return uncopiedBytes() >= BulkCopy.MIN_BYTES
+                ? Optional.of("it is " + Work.COPY_LOG.activity())
+                : Optional.empty();
     }
 
     /** Lets a frame go to the master, now or later; false ends the connection. */

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
@@ -20,6 +21,7 @@ import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +40,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -65,6 +68,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
 
     private volatile ReplicatedState states = ReplicatedState.NONE;
     private volatile IntSupplier members = () -> 0;
+    private volatile LongSupplier masterEnd = () -> 0;
     private volatile CommitRule rule = new CommitRule(0, Set.of(), 0, 1);
     private final Function<String, MasterLog> replicaLogs;
     private final BooleanSupplier inSyncStateSet;
@@ -141,6 +145,18 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** @param size of the SyncStateSet, as far as this broker knows; must not block */
     public void learnMembersFrom(IntSupplier size) {
         members = size;
+    }
+
+    /** @param end of the master's log, as far as this slave has heard apart from the replication, or 0; must not block */
+    public void learnMasterEndFrom(LongSupplier end) {
+        masterEnd = end;
+    }
+
+    public void reportTo(WorkMonitor monitor, DefaultMessageStore store) {
+        monitor.watch(Work.COPY_LOG, () -> getHAClient() instanceof AgentHaClient client ? client.uncopiedBytes() : 0);
+        // The dispatcher has no position before the store has started.
+        monitor.watch(Work.DISPATCH, () -> store.isShutdown() ? 0 : store.dispatchBehindBytes());
+        ReplicatedQueues.of(store).reportTo(monitor);
     }
 
     /** Sets the state that is replicated beside the commit log. To be called before the store is loaded. */
@@ -225,12 +241,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         }
     }
 
-    /** Why this slave cannot replicate its master's log, or how far it is with a large backlog. */
+    /** Why this slave cannot replicate its master's log, or that it has a large backlog. */
     public Optional<String> logProblem() {
         return authentication
                 .problem()
                 .or(preparation::problem)
-                .or(() -> getHAClient() instanceof AgentHaClient client ? client.copyProgress() : Optional.empty());
+                .or(() -> getHAClient() instanceof AgentHaClient client ? client.backlogProblem() : Optional.empty());
     }
 
     /**
@@ -330,7 +346,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
                         inSyncStateSet,
                         topics,
                         authentication);
-                client.limitRateWhile(() -> !inSyncStateSet.getAsBoolean() && members.getAsInt() >= minimum());
+                client.paceBy(() -> masterEnd.getAsLong(), () -> members.getAsInt() >= minimum());
                 StoreInternals.replaceClient(this, client);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -247,6 +247,12 @@ public final class BrokerTables implements ReplicatedState {
         return durableTopics;
     }
 
+    /** Where the log of the followed master ended about a second ago; 0 if that is not known. Does not block. */
+    public long masterLogEnd() {
+        MetadataSync now = copy;
+        return now == null ? 0 : now.masterLogEnd();
+    }
+
     /** Sets the offsets of all groups in a queue to 0. A slave then fetches its master's again, which may be newer than the rewind. */
     public void rewindConsumers(String topic, int queue) {
         offsets.rewind(topic, queue);

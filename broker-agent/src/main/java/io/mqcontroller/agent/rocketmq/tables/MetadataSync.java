@@ -82,6 +82,10 @@ final class MetadataSync implements OffsetFollower.OtherTables {
         term.end();
     }
 
+    long masterLogEnd() {
+        return offsets.masterLogEnd();
+    }
+
     FollowedMaster master() {
         return new FollowedMaster(
                 master.address(),

@@ -80,6 +80,7 @@ final class OffsetFollower {
 
     private volatile boolean complete;
     private volatile boolean answered;
+    private volatile long masterLogEnd;
 
     /** Connects the offsets to the rest of a slave's state. No method blocks. */
     interface OtherTables {
@@ -124,6 +125,11 @@ final class OffsetFollower {
     /** Whether the master has answered the last question. */
     boolean answered() {
         return answered;
+    }
+
+    /** As of the master's last response; 0 before the first. */
+    long masterLogEnd() {
+        return masterLogEnd;
     }
 
     /** Ends the copying: nothing is changed after the return. */
@@ -229,6 +235,7 @@ final class OffsetFollower {
                         sent.isPresent() ? progress.taking(sent.get()) : progress.readFrom(master.address()));
         Throttle.Task takeThisProgress = takeProgress;
         long logEnd = sent.isPresent() ? sent.get().logEnd() : master.logEnd();
+        masterLogEnd = logEnd;
         barrier.offer(
                 logEnd,
                 () -> change(() -> {

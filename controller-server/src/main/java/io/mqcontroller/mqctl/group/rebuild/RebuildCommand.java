@@ -147,7 +147,7 @@ public final class RebuildCommand extends SessionCommand {
             throw new CallException(
                     ExitCode.FAILED,
                     "replica " + id + " was elected before its restart, which cancels the rebuild; check the group");
-        } else if (!restarted || !replica.getAlive()) {
+        } else if (!restarted || (!replica.getAlive() && replica.getWorkCount() == 0)) {
             return Optional.of(
                     "waiting for the supervisor to restart replica " + id + "; without one, start it yourself");
         }

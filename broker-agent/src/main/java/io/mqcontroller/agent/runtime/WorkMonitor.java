@@ -1,0 +1,88 @@
+package io.mqcontroller.agent.runtime;
+
+import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.core.health.WorkEstimate;
+import io.mqcontroller.agent.core.health.WorkProgress;
+import io.mqcontroller.agent.spi.AgentListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/** Samples the broker's long steps each second, logs their progress, and keeps it for the controllers. For any thread. */
+@NullMarked
+public final class WorkMonitor {
+    private static final long PERIOD_MS = 1_000;
+    private static final long FIRST_LINE_MS = 5_000;
+
+    /** The pause between two lines grows with the step's duration, up to this. */
+    private static final long MAX_LINE_PAUSE_MS = 600_000;
+
+    private final AgentListener log;
+    private final List<Step> steps = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService thread = BrokerAgent.singleThread("mqagent-work");
+    private volatile List<WorkProgress> progress = List.of();
+
+    public WorkMonitor(AgentListener log) {
+        this.log = log;
+    }
+
+    /** @param remaining in the step's unit; 0 while it rests. It must not block */
+    public void watch(Work work, LongSupplier remaining) {
+        steps.add(new Step(work, remaining));
+    }
+
+    /** @param afterSample gets each result, on the monitor's thread */
+    public void start(Consumer<List<WorkProgress>> afterSample) {
+        Runnable sample = () -> {
+            sample(Clock.monotonicMs());
+            afterSample.accept(progress);
+        };
+        thread.scheduleWithFixedDelay(AgentFailure.ifBreaks(sample, log), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** The steps that are under way. */
+    public List<WorkProgress> progress() {
+        return progress;
+    }
+
+    void sample(long nowMs) {
+        List<WorkProgress> found = new ArrayList<>();
+        steps.forEach(step -> step.sample(nowMs).ifPresent(found::add));
+        progress = List.copyOf(found);
+    }
+
+    private final class Step {
+        private final Work work;
+        private final LongSupplier remaining;
+        private final WorkEstimate estimate;
+        private long nextLineMs = FIRST_LINE_MS;
+        private long elapsedMs;
+
+        Step(Work work, LongSupplier remaining) {
+            this.work = work;
+            this.remaining = remaining;
+            estimate = new WorkEstimate(work);
+        }
+
+        Optional<WorkProgress> sample(long nowMs) {
+            Optional<WorkProgress> now = estimate.sample(nowMs, remaining.getAsLong());
+            if (now.isPresent()) {
+                elapsedMs = now.get().elapsedMs();
+                if (elapsedMs >= nextLineMs) {
+                    log.info("the broker is " + now.get().describe());
+                    nextLineMs = elapsedMs + Math.min(MAX_LINE_PAUSE_MS, Math.max(FIRST_LINE_MS, elapsedMs / 2));
+                }
+            } else if (nextLineMs > FIRST_LINE_MS) {
+                log.info("the step " + work + " has ended after " + elapsedMs / 1_000 + " s");
+                nextLineMs = FIRST_LINE_MS;
+            }
+            return now;
+        }
+    }
+}

@@ -153,10 +153,16 @@ public final class SavedRanges {
         return directory.getFileName().toString().contains(TRUNCATED);
     }
 
-    /** Whether the whole commit log is older than the store keeps messages. */
-    public boolean hasLogExpired(Instant now) {
-        MappedFile last = store.getCommitLog().getMappedFileQueue().getLastMappedFile();
-        return last == null || hasExpired(Path.of(last.getFileName()), now);
+    /** Up to where the commit log is older than the store keeps messages. */
+    public long expiredUntil(Instant now) {
+        long until = log.begin();
+        for (MappedFile file : store.getCommitLog().getMappedFileQueue().getMappedFiles()) {
+            if (!hasExpired(Path.of(file.getFileName()), now)) {
+                break;
+            }
+            until = file.getFileFromOffset() + file.getFileSize();
+        }
+        return until;
     }
 
     private boolean hasExpired(Path path, Instant now) {

@@ -241,7 +241,8 @@ public final class SlaveLogPreparation {
         if (plan.cuts()) {
             // Only epochs say that the master had this log, and those of another group can be the same.
             boolean compared = alignedBefore && plan.sharedUntil().isPresent();
-            long expiredUntil = compared || saved.hasLogExpired(Instant.now()) ? plan.expiredUntil() : 0;
+            long expiredHere = compared ? log.end() : saved.expiredUntil(Instant.now());
+            long expiredUntil = expiredHere > log.begin() ? Math.min(expiredHere, plan.expiredUntil()) : 0;
             if (expiredUntil > 0) {
                 LOG.warn(
                         "agent: this commit log has expired up to offset {} on the master {}; restarting replication",

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mqcontroller.agent.runtime.PrintingListener;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.truncation.TruncationService;
+import io.mqcontroller.proto.config.StoreFiles;
 import io.mqcontroller.proto.controller.TruncationSummary;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +63,31 @@ class ExpiredEpochTest extends StoreScenario {
 
         assertEquals(reported, reportedAfterFollowing(next));
         assertEquals(reported > 0, Files.exists(folder.resolve("1/cut-off")));
+    }
+
+    /** A start can write to the last file, for example when it erases half a message. */
+    @Test
+    void expiredFilesAreNotKeptBecauseTheLastOneWasTouched() throws Exception {
+        old.write("x".repeat(10_000), 15);
+        next.awaitAllOf(old);
+        next.lead(5, Set.of(2L));
+        next.write("x".repeat(10_000), 15);
+        next.awaitAllReadable();
+        next.expireOpen(4);
+        next.lead(6, Set.of(2L));
+        for (int file = 0; file < 2; file++) {
+            Files.setLastModifiedTime(
+                    folder.resolve("1/commitlog")
+                            .resolve(UtilAll.offset2FileName((long) file * StoreReplica.FILE_BYTES)),
+                    FileTime.fromMillis(0));
+        }
+
+        assertEquals(0, reportedAfterFollowing(next));
+
+        Path saved = StoreFiles.list(folder.resolve("1/cut-off"), any -> true).get(0);
+        assertEquals(
+                List.of(saved.resolve(UtilAll.offset2FileName(2L * StoreReplica.FILE_BYTES))),
+                StoreFiles.list(saved, StoreFiles::isSegment));
     }
 
     @Test

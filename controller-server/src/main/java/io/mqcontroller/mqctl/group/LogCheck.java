@@ -101,9 +101,9 @@ final class LogCheck {
     static Optional<String> coverage(ReplicaDetails replica) {
         LogComparison log = replica.getLogComparison();
         return log.getState() == LogState.LOG_COMPARED && log.getTotalBytes() - log.getComparedBytes() >= NOTABLE_BYTES
-                ? Optional.of("replica " + replica.getBrokerId() + " has compared "
+                ? Optional.of("replica " + replica.getBrokerId() + " has scanned "
                         + Units.bytes(log.getComparedBytes()) + " of its " + Units.bytes(log.getTotalBytes())
-                        + " of commit log with the master's in this pass")
+                        + " of commit log for disk errors in this pass")
                 : Optional.empty();
     }
 

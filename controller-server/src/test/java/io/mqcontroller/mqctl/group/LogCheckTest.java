@@ -15,7 +15,7 @@ class LogCheckTest {
     void theCoverageIsShownOnlyIfALargePartIsNotCompared() {
         assertEquals(
                 Optional.of(
-                        "replica 2 has compared 40.0 GiB of its 100.0 GiB of commit log with the master's in this pass"),
+                        "replica 2 has scanned 40.0 GiB of its 100.0 GiB of commit log for disk errors in this pass"),
                 coverage(40L << 30));
         assertEquals(Optional.empty(), coverage((100L << 30) - (1 << 20)));
     }

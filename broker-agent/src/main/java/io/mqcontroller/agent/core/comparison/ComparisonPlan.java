@@ -215,15 +215,13 @@ public final class ComparisonPlan {
         return urgent != null && urgent.whole != null ? urgent.whole.length() : log.length();
     }
 
-    /** How much of {@link #totalBytes} is compared, by the pass or when it was new. */
+    /** How much of {@link #totalBytes} the pass has compared. New data does not count, because it was read from the page cache. */
     public long comparedBytes() {
         UrgentPart urgent = urgentParts.peekFirst();
         if (urgent != null && urgent.whole != null) {
             return urgent.position - urgent.whole.from();
         }
-        ByteRange passed = new ByteRange(Math.min(passFrom, position), position).and(log);
-        ByteRange whenNew = newData.compared().and(log);
-        return passed.length() + whenNew.length() - passed.and(whenNew).length();
+        return new ByteRange(Math.min(passFrom, position), position).and(log).length();
     }
 
     /** The time since a pass in the background has last come to the end of the log; empty: none has yet. */

@@ -2,23 +2,20 @@ package io.mqcontroller.agent.core.comparison;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Follows the end of a log, and remembers the range that was compared when it was new. */
+/** Follows the end of a log, and remembers up to where its new data is compared. */
 @NullMarked
 final class NewData {
 
     private static final long UNKNOWN = -1;
 
-    private long from = UNKNOWN;
     private long until = UNKNOWN;
 
     /** Begins again at the log's end after a gap of more than this, and moves back with a truncation. */
     void follow(ByteRange log, long maxGapBytes) {
         if (until < log.from() || log.to() - until > maxGapBytes) {
-            from = log.to();
             until = log.to();
         }
         until = Math.min(until, log.to());
-        from = Math.min(from, until);
     }
 
     /** Only whole parts count, so that a slow log causes few requests. */
@@ -32,9 +29,5 @@ final class NewData {
 
     void onCompared(ByteRange part) {
         until = part.to();
-    }
-
-    ByteRange compared() {
-        return new ByteRange(Math.max(0, from), Math.max(0, until));
     }
 }

@@ -122,7 +122,9 @@ class ComparisonPlanTest {
         long end = log.to();
 
         assertEquals(end, growFor(plan, 1).get(0).from());
-        assertEquals(plan.totalBytes(), plan.comparedBytes());
+        assertTrue(
+                plan.comparedBytes() < plan.totalBytes() / 2,
+                "new data is read from the page cache, not from the disk");
     }
 
     @Test

@@ -87,7 +87,7 @@ public enum BrokerState {
     TRUNCATED_MESSAGES(LOCAL, "cut-off set-aside", ""),
     ACK_WATERMARK(LOCAL, "ackWatermark", ""),
     LOG_COMPARISON(LOCAL, "logChecksums logComparison", ""),
-    /** A truncation writes it again. */
+    /** A truncation writes it again. With {@code queueCheckpoint-compared}, the position of the comparison of all entries. */
     QUEUE_CHECKPOINT(LOCAL, "queueCheckpoint", ""),
     QUEUE_REBUILD(LOCAL, "queueRebuild", ""),
     /** {@code mqadmin} changes these on one broker at a time. */

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -102,10 +103,15 @@ final class EntryRepair {
     }
 
     private boolean isPlaceOf(QueueId id, QueueEntry derived, QueueFiles.Slot slot) {
-        // RocketMQ keeps the position of the last entry in memory too, so that entry has to be appended again.
-        return slot.position() == derived.position()
-                ? !isPadding(slot)
-                : derived.nextOffset() < StoreQueues.end(queues.listed(id)) && hasWrongPosition(id, derived, slot);
+        if (slot.position() == derived.position()) {
+            return !isPadding(slot);
+        }
+        // RocketMQ keeps the position of the last entry in memory too. If that is wrong as well, the entry has to be
+        // appended again.
+        ConsumeQueueInterface queue = queues.listed(id);
+        boolean rightInMemory =
+                queue.getMaxPhysicOffset() == derived.position() + (queue instanceof ConsumeQueue ? derived.size() : 0);
+        return (derived.nextOffset() < StoreQueues.end(queue) || rightInMemory) && hasWrongPosition(id, derived, slot);
     }
 
     /** False for padding, and for another message with this offset: the queue may have been deleted and created again. */

@@ -143,6 +143,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
                 .map(QueueFollower::queuesToRebuild)
                 .orElse(0));
         monitor.watch(Work.INDEX_KEYS, keyIndex::unindexedBytes);
+        monitor.watch(Work.COMPARE_QUEUES, entries::uncomparedEntries);
     }
 
     /** Whether the index by key still lacks messages, as it does for a while after a crash. */

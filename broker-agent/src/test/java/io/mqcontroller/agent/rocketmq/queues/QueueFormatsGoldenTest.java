@@ -8,7 +8,9 @@ import io.mqcontroller.agent.store.Deletions;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
 import java.io.DataInput;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,18 @@ class QueueFormatsGoldenTest {
         assertEquals(Optional.of(checkpoint), QueueCheckpoint.read(store.resolve("queueCheckpoint")));
         facts.addFiles("written", store);
         facts.assertCompatible("queue-checkpoint");
+    }
+
+    @Test
+    void thePositionOfTheComparisonKeepsItsBytes(@TempDir Path store) throws IOException {
+        EntryCursor cursor = new EntryCursor(new QueueId("T", 2), 3);
+        Path file = store.resolve(EntryCursor.FILE);
+        cursor.write(file);
+
+        assertEquals(
+                "01" + "000154" + "00000002" + "0000000000000003",
+                HexFormat.of().formatHex(Files.readAllBytes(file)).substring(16));
+        assertEquals(Optional.of(cursor), EntryCursor.read(file));
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.StartReporter;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.proto.config.BrokerStoreLock;
+import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,6 +87,10 @@ final class BrokerLauncher {
             } else if (arguments.resetStore()) {
                 say("the rest of the store is in " + store.reset()
                         + "; start the broker, which replicates its master's");
+                return;
+            } else if (arguments.padQueues()) {
+                say(Plural.count(store.padQueues(), "queue")
+                        + " got a file; the store is ready for a broker without the agent");
                 return;
             }
             BrokerStoreLock lock = store.lock();

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.store.Finding;
+import io.mqcontroller.agent.store.QuietQueues;
 import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreParts;
 import io.mqcontroller.agent.store.StoreRepair;
@@ -32,6 +33,10 @@ record StorePreparation(StoreFiles store, String group, Consumer<String> say) {
     void check() throws IOException, StartFailure {
         requireAllParts();
         repairableFaults().forEach(fault -> say.accept("at the next start: " + fault.text()));
+        if (!QuietQueues.in(store).isEmpty()) {
+            say.accept(
+                    "some quiet queues have no file; run mqbroker -c FILE --pad-queues before a broker without the agent uses this store");
+        }
     }
 
     BrokerStoreLock lock() throws IOException, InterruptedException, StartFailure {
@@ -50,6 +55,16 @@ record StorePreparation(StoreFiles store, String group, Consumer<String> say) {
         }
         try (BrokerStoreLock lock = awaitLock()) {
             return StoreParts.reset(store, group, Instant.now());
+        }
+    }
+
+    /** Returns how many queues have got a file. */
+    @SuppressWarnings("try") // The lock only has to be held.
+    int padQueues() throws IOException, InterruptedException, StartFailure {
+        try (BrokerStoreLock lock = lock()) {
+            requireAllParts();
+            repairableFaults();
+            return QuietQueues.padAll(store);
         }
     }
 

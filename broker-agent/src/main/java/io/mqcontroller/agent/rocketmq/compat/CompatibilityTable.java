@@ -306,6 +306,9 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + "store/queue/ConsumeQueueStore",
                             "destroy load recoverOffsetTable truncateDirty correctMinOffset putMessagePositionInfoWrapper"),
+                    overrides(
+                            ROCKETMQ + "store/ConsumeQueue",
+                            "getMaxOffsetInQueue getMinOffsetInQueue truncateDirtyLogicFiles"),
                     overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
+import io.mqcontroller.agent.store.QuietQueues;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,8 +66,41 @@ public final class FileQueueStore extends ConsumeQueueStore {
         boolean loaded = super.load();
         if (loaded) {
             deleteEmptyLastFiles();
+            loadQuietQueues();
         }
         return loaded;
+    }
+
+    private void loadQuietQueues() {
+        getConsumeQueueTable()
+                .forEach((topic, queues) -> queues.forEach((number, queue) -> {
+                    if (queue instanceof ConsumeQueue
+                            && StoreInternals.filesOf(queue)
+                                    .orElseThrow()
+                                    .getMappedFiles()
+                                    .isEmpty()) {
+                        QuietQueues.endOf(QuietQueue.directoryOf(store, topic, number))
+                                .ifPresent(end -> addQuiet(topic, number, end));
+                    }
+                }));
+    }
+
+    /** Makes a simple queue that does not exist continue at this offset, durably. Returns false if that needs a file after all. */
+    public boolean beginQuietly(String topic, int number, long offset) throws IOException {
+        boolean recorded = QuietQueues.record(QuietQueue.directoryOf(store, topic, number), offset);
+        if (recorded) {
+            addQuiet(topic, number, offset);
+        }
+        return recorded;
+    }
+
+    private void addQuiet(String topic, int number, long offset) {
+        QuietQueue queue = new QuietQueue(store, topic, number, offset);
+        // Loads its filter bitmaps.
+        queue.load();
+        getConsumeQueueTable()
+                .computeIfAbsent(topic, name -> new ConcurrentHashMap<>())
+                .put(number, queue);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Arguments of {@code mqbroker}, in all forms in which RocketMQ's own launcher takes them: {@code -c FILE}, {@code -cFILE},
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param proxy {@code --enable-proxy}: whether a proxy runs in the same process
  * @param proxyFile {@code -pc}: its configuration; empty: the installation's
  * @param resetStore {@code --reset-store}: whether to set aside a store that has lost a volume instead of starting
+ * @param padQueues {@code --pad-queues}: whether to give all queues their files instead of starting
  * @param notices about arguments that have no effect
  */
 public record BrokerArguments(
@@ -28,12 +30,14 @@ public record BrokerArguments(
         boolean proxy,
         Optional<Path> proxyFile,
         boolean resetStore,
+        boolean padQueues,
         List<String> notices) {
     static final String USAGE =
-            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m | --check | --reset-store]\n"
+            "usage: mqbroker -c FILE [-n host:port;host:port] [--enable-proxy [-pc FILE]] [-p | -m | --check | --reset-store | --pad-queues]\n"
                     + "-p prints the effective value of all keys, -m of the important ones\n"
                     + "--check checks RocketMQ, and with -c the file and the store; it starts and changes nothing\n"
-                    + "--reset-store sets aside the rest of a store that has permanently lost a volume; it deletes nothing";
+                    + "--reset-store sets aside the rest of a store that has permanently lost a volume; it deletes nothing\n"
+                    + "--pad-queues prepares a closed store for a broker without the agent, which needs a file for each queue";
 
     public enum Print {
         ALL,
@@ -48,6 +52,7 @@ public record BrokerArguments(
         Print print = null;
         boolean check = false;
         boolean resetStore = false;
+        boolean padQueues = false;
         boolean proxy = false;
         Path proxyFile = null;
         List<String> notices = new ArrayList<>();
@@ -70,6 +75,8 @@ public record BrokerArguments(
                 check = true;
             } else if (option.equals("--reset-store")) {
                 resetStore = true;
+            } else if (option.equals("--pad-queues")) {
+                padQueues = true;
             } else if (option.equals("--enable-proxy")) {
                 proxy = true;
             } else if (option.matches("(?s)\\w[\\w.]*=.*")) {
@@ -81,7 +88,10 @@ public record BrokerArguments(
                 throw new IllegalArgumentException(option + " is not an option of mqbroker\n" + USAGE);
             }
         }
-        if ((check ? print != null : file == null) || (resetStore && (check || print != null))) {
+        long actions = Stream.of(print != null, check, resetStore, padQueues)
+                .filter(chosen -> chosen)
+                .count();
+        if (actions > 1 || (file == null && !check)) {
             throw new IllegalArgumentException(USAGE);
         }
         return new BrokerArguments(
@@ -92,11 +102,12 @@ public record BrokerArguments(
                 proxy,
                 Optional.ofNullable(proxyFile),
                 resetStore,
+                padQueues,
                 List.copyOf(notices));
     }
 
     public boolean starts() {
-        return print.isEmpty() && !check && !resetStore;
+        return print.isEmpty() && !check && !resetStore && !padQueues;
     }
 
     private static Optional<String> value(String option, String letter, String name, Deque<String> left) {

@@ -134,7 +134,7 @@ final class QueueRebuild {
             }
         }
         if (empty && state.end() > 0) {
-            queues.beginAt(id, state.end());
+            queues.beginQuietlyAt(id, state.end());
         }
         return !empty;
     }

@@ -29,8 +29,8 @@ record QueueRepair(
         long entries = 0;
         for (Map.Entry<QueueId, QueueState> queue : wanted.entrySet()) {
             QueueState state = queue.getValue();
-            // RocketMQ pads the first file up to the first entry.
-            long more = state.end() - state.first() + state.first() % entriesPerFile;
+            // RocketMQ pads the first file up to the first entry. A queue without entries gets no file.
+            long more = state.first() == state.end() ? 0 : state.end() - state.first() + state.first() % entriesPerFile;
             if (batches.isEmpty() || batch.size() == MAX_QUEUES_PER_BATCH || entries + more > MAX_ENTRIES_PER_BATCH) {
                 batch = new HashMap<>();
                 batches.add(batch);

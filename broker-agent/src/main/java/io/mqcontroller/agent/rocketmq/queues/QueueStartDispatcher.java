@@ -56,6 +56,8 @@ final class QueueStartDispatcher implements CommitLogDispatcher {
                 }
                 if (entry.getValue().offset() == 0 || StoreQueues.end(queues.find(entry.getKey())) == 0) {
                     prepare(entry.getKey(), entry.getValue());
+                } else {
+                    queues.awaken(entry.getKey(), entry.getValue());
                 }
             }
         } catch (IOException e) {

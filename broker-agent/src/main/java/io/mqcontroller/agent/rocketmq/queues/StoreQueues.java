@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.rocketmq.compat.FileQueueStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
+import io.mqcontroller.agent.rocketmq.compat.QuietQueue;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogEraser;
 import io.mqcontroller.agent.store.Deletions;
@@ -396,6 +398,21 @@ final class StoreQueues {
         return end(queue) == 0 && queue.getMinOffsetInQueue() > 0;
     }
 
+    /** Gives a quiet queue its file, before its next entry. A reader sees the same offsets throughout. */
+    void awaken(QueueId id, QueueEntry next) throws IOException {
+        ConsumeQueueInterface queue = listed(id);
+        if (!QuietQueue.isQuiet(queue)) {
+            return;
+        }
+        if (next.offset() < end(queue)) {
+            // This log has older messages than the master's.
+            delete(id);
+        }
+        if (mayBeginBefore(next.position())) {
+            beginAt(id, next.offset());
+        }
+    }
+
     void append(QueueId id, QueueEntry entry, long storedAtWallMs) throws IOException {
         DispatchRequest request = new DispatchRequest(
                 id.topic(),
@@ -426,6 +443,15 @@ final class StoreQueues {
         append(id, expired, store.getStoreCheckpoint().getPhysicMsgTimestamp());
         if (!storage.isRocksDb()) {
             find(id).correctMinOffset(Math.max(1, store.getMinPhyOffset()));
+        }
+    }
+
+    /** As {@link #beginAt}, for a queue that does not exist and gets no entry now. It needs no file until it gets one. */
+    void beginQuietlyAt(QueueId id, long offset) throws IOException {
+        if (!(store.getQueueStore() instanceof FileQueueStore files
+                && !createsBatchQueues(id.topic())
+                && files.beginQuietly(id.topic(), id.number(), offset))) {
+            beginAt(id, offset);
         }
     }
 

@@ -23,7 +23,15 @@ class BrokerArgumentsTest {
                 List.of("--configFile=/etc/broker.conf"))) {
             assertEquals(
                     new BrokerArguments(
-                            Optional.of(FILE), "", Optional.empty(), false, false, Optional.empty(), false, List.of()),
+                            Optional.of(FILE),
+                            "",
+                            Optional.empty(),
+                            false,
+                            false,
+                            Optional.empty(),
+                            false,
+                            false,
+                            List.of()),
                     BrokerArguments.parse(form.toArray(String[]::new)),
                     form.toString());
         }
@@ -39,6 +47,7 @@ class BrokerArgumentsTest {
                         false,
                         false,
                         Optional.empty(),
+                        false,
                         false,
                         List.of()),
                 BrokerArguments.parse("-p", "-na:9876;b:9876", "-c", "/etc/broker.conf"));
@@ -59,6 +68,7 @@ class BrokerArgumentsTest {
                             true,
                             Optional.of(Path.of("/etc/proxy.json")),
                             false,
+                            false,
                             List.of()),
                     BrokerArguments.parse("-c/etc/broker.conf", "--enable-proxy", file));
         }
@@ -68,7 +78,7 @@ class BrokerArgumentsTest {
     void aCheckNeedsNoFileAndPrintsNoKeys() {
         assertEquals(
                 new BrokerArguments(
-                        Optional.empty(), "", Optional.empty(), true, false, Optional.empty(), false, List.of()),
+                        Optional.empty(), "", Optional.empty(), true, false, Optional.empty(), false, false, List.of()),
                 BrokerArguments.parse("--check"));
         assertEquals(
                 Optional.of(FILE),
@@ -80,6 +90,8 @@ class BrokerArgumentsTest {
     void aResetNeedsAFileAndDoesNothingElse() {
         assertFalse(BrokerArguments.parse("-cx", "--reset-store").starts());
         assertRefused("usage: mqbroker", "--reset-store");
+        assertFalse(BrokerArguments.parse("-cx", "--pad-queues").starts());
+        assertRefused("usage: mqbroker", "-cx", "--pad-queues", "--reset-store");
         assertRefused("usage: mqbroker", "-cx", "--reset-store", "--check");
         assertRefused("usage: mqbroker", "-cx", "--reset-store", "-p");
     }

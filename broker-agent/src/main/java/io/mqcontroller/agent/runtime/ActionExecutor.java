@@ -25,6 +25,7 @@ final class ActionExecutor implements AgentAction.Executor {
             WritePermit permit,
             Clock clock,
             PeerQuestions peers,
+            StoreProbe probe,
             ExecutorService disk,
             AgentListener listener) {}
 
@@ -165,9 +166,18 @@ final class ActionExecutor implements AgentAction.Executor {
                 brokerId, action.masterEpoch(), action.syncStateSet().members());
         carryOut(action.attempt(), () -> {
             parts.replica().useAckRule(AckRule.ALL_IN_SYNC);
+            dropSlaveFindings(false);
             parts.replica().becomeMaster(role);
+            dropSlaveFindings(true);
             tell("master", role.epoch(), parts.config().settings().address());
         });
+    }
+
+    /** The core gets a new report before it hears that the switch is done. */
+    private void dropSlaveFindings(boolean promoted) {
+        if (parts.probe().onPromotion(promoted)) {
+            mailbox.accept(new AgentEvent.Woken());
+        }
     }
 
     @Override
@@ -175,6 +185,7 @@ final class ActionExecutor implements AgentAction.Executor {
         SlaveRole role =
                 new SlaveRole(brokerId, action.masterEpoch(), action.master(), action.address(), action.haAddress());
         carryOut(action.attempt(), () -> {
+            parts.probe().onDemotion();
             parts.replica().becomeSlave(role);
             tell("slave", role.epoch(), role.masterAddress());
         });

@@ -117,7 +117,7 @@ public final class BrokerAgent {
         controllers = new Controllers(controllerAddr, config.get(AgentKeys.LOOK_UP_CONTROLLERS));
         link = new ControllerLink(codec, replica, access, text -> listener.warn(text, null), this::tell);
         executor = new ActionExecutor(
-                new ActionExecutor.Parts(config, link, replica, permit, clock, peers, disk, listener),
+                new ActionExecutor.Parts(config, link, replica, permit, clock, peers, probe, disk, listener),
                 this::tell,
                 stopped::countDown);
         thread = new Thread(AgentFailure.ifEnds(this::run), "mqagent");

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.spi.BrokerReplica;
+import io.mqcontroller.agent.spi.StoreCondition;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,6 +18,11 @@ final class StoreProbe implements Runnable {
     private volatile long beganNanos;
     private volatile boolean running;
 
+    /** Counts the times at which all earlier probes have become void. */
+    private long generation;
+
+    private boolean master;
+
     StoreProbe(BrokerReplica replica) {
         this.replica = replica;
     }
@@ -24,15 +30,44 @@ final class StoreProbe implements Runnable {
     /** Blocks as long as the store does. */
     @Override
     public void run() {
+        long began = generation();
         beganNanos = System.nanoTime();
         running = true;
         try {
-            unfit = replica.probe().orElse("");
+            take(began, replica.probe().orElse(""));
         } catch (RuntimeException e) {
-            unfit = "the store could not be probed: " + e;
+            take(began, "the store could not be probed: " + e);
         } finally {
             running = false;
         }
+    }
+
+    private synchronized long generation() {
+        return generation;
+    }
+
+    private synchronized void take(long began, String found) {
+        if (began == generation) {
+            unfit = found;
+        }
+    }
+
+    /**
+     * Drops what was found of a slave, such as a queue that differed from its master's. The controllers would replace the new master for
+     * it. To be called before and after a promotion. Returns whether the result has changed.
+     */
+    synchronized boolean onPromotion(boolean finished) {
+        String before = unfit;
+        if (!master) {
+            generation++;
+            unfit = replica.storeCondition().flatMap(StoreCondition::rejection).orElse("");
+        }
+        master |= finished;
+        return !unfit.equals(before);
+    }
+
+    synchronized void onDemotion() {
+        master = false;
     }
 
     /** Why this replica should not be master; empty: no reason. */

@@ -12,19 +12,24 @@ import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.proto.controller.AgentRole;
+import io.mqcontroller.proto.controller.HeartbeatRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("extended")
 class BrokerAgentTest {
@@ -71,6 +76,48 @@ class BrokerAgentTest {
         }));
         assertEquals(ExampleBroker.Outcome.REFUSED, broker.write("too late", AT_ONCE));
         assertEquals("10.0.0.2:10912", ((SlaveRole) broker.role()).masterHaAddress());
+    }
+
+    /** The controllers would replace it immediately. */
+    @ParameterizedTest(name = "the probe ends after the promotion: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNewMasterDoesNotReportWhatItFoundAsSlave(boolean late) throws IOException {
+        startAgent(controller.address());
+        awaitWritable();
+        electOther();
+        awaitThat(() -> broker.role() instanceof SlaveRole);
+        AtomicInteger asSlave = new AtomicInteger();
+        AtomicInteger asMaster = new AtomicInteger();
+        broker.probeBy(() -> {
+            if (broker.role() instanceof MasterRole) {
+                asMaster.incrementAndGet();
+                return Optional.empty();
+            }
+            asSlave.incrementAndGet();
+            if (late) {
+                awaitWritable();
+            }
+            return Optional.of("a queue is being rebuilt");
+        });
+        awaitThat(() -> late
+                ? asSlave.get() > 0
+                : !agent.unfit().isEmpty() && !lastHeartbeat().getUnfit().isEmpty());
+
+        controller.electOther(1, 3);
+
+        awaitThat(() -> asMaster.get() > 1 && lastHeartbeat().getRoleEpoch() == 3);
+        assertEquals(
+                List.of(""),
+                controller.heartbeats().stream()
+                        .filter(beat -> beat.getRoleEpoch() == 3)
+                        .map(HeartbeatRequest::getUnfit)
+                        .distinct()
+                        .toList());
+    }
+
+    private HeartbeatRequest lastHeartbeat() {
+        List<HeartbeatRequest> all = controller.heartbeats();
+        return all.get(all.size() - 1);
     }
 
     @Test

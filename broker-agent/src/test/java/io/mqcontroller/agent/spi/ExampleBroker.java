@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * An example of a broker of another make that hosts the agent, as small as can be: a log in memory, no replication of
@@ -29,6 +30,7 @@ public final class ExampleBroker implements BrokerReplica {
         UNKNOWN
     }
 
+    private volatile Supplier<Optional<String>> probes = Optional::empty;
     private final WritePermit permit;
     private final List<String> log = new ArrayList<>();
     private final Map<String, Function<byte[], CompletionStage<byte[]>>> peers = new ConcurrentHashMap<>();
@@ -130,7 +132,11 @@ public final class ExampleBroker implements BrokerReplica {
 
     @Override
     public Optional<String> probe() {
-        return Optional.empty();
+        return probes.get();
+    }
+
+    public void probeBy(Supplier<Optional<String>> probe) {
+        probes = probe;
     }
 
     @Override

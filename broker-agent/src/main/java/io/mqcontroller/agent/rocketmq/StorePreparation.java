@@ -82,8 +82,13 @@ record StorePreparation(StoreFiles store, String group, Consumer<String> say) {
     /** Needs the lock. Returns where a rebuild has put the old store. */
     Optional<Path> prepare() throws IOException, StartFailure {
         requireAllParts();
-        Optional<Path> setAside = new StoreSetAside(store).complete();
-        setAside.ifPresent(directory -> say.accept("rebuilding this replica; its old store is in " + directory));
+        StoreSetAside rebuild = new StoreSetAside(store);
+        rebuild.pending()
+                .ifPresent(directory -> say.accept("rebuilding this replica; "
+                        + (rebuild.discards(directory)
+                                ? "deleting its old store"
+                                : "its old store is in " + directory)));
+        Optional<Path> setAside = rebuild.complete();
         // RocketMQ names what keeps it from loading a store only in a log.
         List<Finding> faults = repairableFaults();
         StoreRepair.repair(faults);

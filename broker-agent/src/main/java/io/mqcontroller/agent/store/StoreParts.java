@@ -109,7 +109,7 @@ public final class StoreParts {
             Files.createDirectories(store.root());
         }
         StoreSetAside setAside = new StoreSetAside(store);
-        setAside.request(setAside.plan(0, now));
+        setAside.request(setAside.plan(0, false, now), false);
         return setAside.complete().orElseThrow();
     }
 

@@ -5,6 +5,7 @@ import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -48,17 +49,20 @@ public final class RebuildRequests {
         if (earlier.isPresent()) {
             return response.setRebuilding(true)
                     .setSetAsideDirectory(earlier.get().toString())
+                    .setDiscards(Files.notExists(earlier.get()))
                     .build();
         } else if (isMaster.getAsBoolean()) {
             return response.setError("it has become master; switch over first").build();
         }
         try {
-            Path directory = store.plan(request.getMasterLogBytes(), Instant.now());
+            Path directory = store.plan(request.getMasterLogBytes(), request.getDiscard(), Instant.now());
             if (!request.getDryRun()) {
-                store.request(directory);
+                store.request(directory, request.getDiscard());
                 later.execute(() -> restartUnlessElected(directory));
             }
-            return response.setSetAsideDirectory(directory.toString()).build();
+            return response.setSetAsideDirectory(directory.toString())
+                    .setDiscards(request.getDiscard())
+                    .build();
         } catch (IOException e) {
             return response.setError("cannot set the store aside: " + e.getMessage())
                     .build();

@@ -202,7 +202,7 @@ class StorePartsTest {
         write("a", "T", 0, 4);
         label("a");
         StoreSetAside rebuild = new StoreSetAside(store("a"));
-        rebuild.request(rebuild.plan(0, Instant.EPOCH));
+        rebuild.request(rebuild.plan(0, false, Instant.EPOCH), false);
         unmount(at("a/log1"));
         assertRejected("log1", false);
 

@@ -9,6 +9,7 @@ import io.mqcontroller.proto.config.StoreSetAside;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.proto.controller.TruncationResponse;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +62,47 @@ class RebuildRequestsTest {
             assertFalse(Files.exists(root.resolve(file)), file);
         }
         KEPT.forEach(file -> assertTrue(Files.exists(root.resolve(file)), file));
+    }
+
+    @Test
+    void aDiscardDeletesOnlyTheOldStoreOnEveryDisk(@TempDir Path disk) throws IOException {
+        Path log = Files.move(root.resolve("commitlog"), disk.resolve("log"));
+        config.setProperty("storePathCommitLog", log.toString());
+        TruncationResponse response =
+                serve(false, TruncationRequest.newBuilder().setDiscard(true));
+
+        store().complete();
+
+        assertTrue(response.getDiscards());
+        assertEquals(List.of(), StoreFiles.list(log, any -> true));
+        assertEquals(List.of(root.resolve("set-aside-1")), StoreFiles.list(root, file -> file.toString()
+                .contains("set-aside")));
+        REPLACED.forEach(file -> assertFalse(Files.exists(root.resolve(file)), file));
+        KEPT.forEach(file -> assertTrue(Files.exists(root.resolve(file)), file));
+    }
+
+    @Test
+    void aDiscardCountsTheOldLogAsFreeSpace() throws IOException {
+        long tooMuch = Files.getFileStore(root).getTotalSpace();
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(root.resolve("commitlog/" + LOG_FILE).toFile(), "rw")) {
+            sparse.setLength(2 * tooMuch);
+        }
+        TruncationRequest.Builder request =
+                TruncationRequest.newBuilder().setMasterLogBytes(tooMuch).setDryRun(true);
+
+        assertTrue(serve(false, request).getError().contains("--discard"));
+        assertEquals("", serve(false, request.setDiscard(true)).getError());
+    }
+
+    @Test
+    void aLaterRequestWithoutDiscardKeepsTheStore() throws IOException {
+        serve(false, TruncationRequest.newBuilder().setDiscard(true));
+        Path aside = request();
+
+        store().complete();
+
+        assertTrue(Files.exists(aside.resolve("commitlog/" + LOG_FILE)));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.mqcontroller.proto.files.Mounts;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -12,19 +13,22 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Empties a broker store for a rebuild, by renaming its files into a directory within it. The store's own directory stays, because it
  * can be a mount point. A marker records the decision first, so that an interrupted move is completed before the store is opened.
+ * A second marker makes the move end with the deletion of that directory.
  */
 @NullMarked
 public record StoreSetAside(StoreFiles store) {
@@ -32,6 +36,7 @@ public record StoreSetAside(StoreFiles store) {
                     "'set-aside-'yyyyMMdd-HHmmss-SSS", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
     private static final String MARKER = ".pending";
+    private static final String DISCARD_MARKER = ".discard";
 
     /** An unmodified slave does not replicate users and ACLs. */
     private static final Set<BrokerState> KEPT = EnumSet.of(
@@ -56,36 +61,55 @@ public record StoreSetAside(StoreFiles store) {
     /**
      * Returns the directory for the old store. Changes nothing.
      *
-     * @throws IOException if the disks cannot hold a second commit log of this size
+     * @throws IOException if the disks cannot hold a new commit log of this size
      */
-    public Path plan(long logBytes, Instant now) throws IOException {
-        Set<FileStore> disks = new HashSet<>();
+    public Path plan(long logBytes, boolean discard, Instant now) throws IOException {
+        Map<FileStore, Long> freedByDisk = new HashMap<>();
         for (Path log : store.commitLogs()) {
-            disks.add(Files.getFileStore(Files.exists(log) ? log : store.root()));
+            freedByDisk.merge(
+                    Files.getFileStore(Files.exists(log) ? log : store.root()), discard ? bytesIn(log) : 0, Long::sum);
         }
         long free = 0;
-        for (FileStore disk : disks) {
+        for (Map.Entry<FileStore, Long> freed : freedByDisk.entrySet()) {
+            FileStore disk = freed.getKey();
             // RocketMQ stops writing at 90% of the space that is not reserved for root.
             long capacity = disk.getTotalSpace() - disk.getUnallocatedSpace() + disk.getUsableSpace();
-            free += Math.max(0, disk.getUsableSpace() - capacity / 10);
+            free += Math.max(0, disk.getUsableSpace() + freed.getValue() - capacity / 10);
         }
         if (free < logBytes) {
             throw new IOException("the master's commit log needs " + (logBytes >> 20) + " MiB, but only " + (free >> 20)
-                    + " MiB are usable beside the old store in " + store.root()
-                    + "; enlarge the disk, or stop the broker and move its commit log to another disk");
+                    + " MiB are usable " + (discard ? "without" : "beside") + " the old store in " + store.root() + "; "
+                    + (discard ? "" : "add --discard to delete the old store, or ") + "enlarge the disk");
         }
         return pending().orElse(store.root().resolve(NAME.format(now)));
     }
 
+    private static long bytesIn(Path log) {
+        return StoreFiles.list(log, StoreFiles::isSegment).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+    }
+
     /** Durable on return. The store may be open. */
-    public void request(Path directory) throws IOException {
-        Files.write(markerOf(directory), new byte[0]);
+    public void request(Path directory, boolean discard) throws IOException {
+        if (discard) {
+            Files.write(markerOf(directory, DISCARD_MARKER), new byte[0]);
+        } else {
+            Files.deleteIfExists(markerOf(directory, DISCARD_MARKER));
+        }
+        Files.write(markerOf(directory, MARKER), new byte[0]);
         FileSync.sync(store.root());
+    }
+
+    /** Whether the pending move to this directory ends with its deletion. */
+    public boolean discards(Path directory) {
+        return Files.exists(markerOf(directory, DISCARD_MARKER));
     }
 
     /** Removes the request. Durable on return. */
     public void withdraw(Path directory) throws IOException {
-        Files.deleteIfExists(markerOf(directory));
+        Files.deleteIfExists(markerOf(directory, MARKER));
+        Files.deleteIfExists(markerOf(directory, DISCARD_MARKER));
         FileSync.sync(store.root());
     }
 
@@ -113,8 +137,24 @@ public record StoreSetAside(StoreFiles store) {
                 file -> isReplaced(file) && separateLogs.stream().noneMatch(log -> log.startsWith(file)),
                 directory);
         move(store.config(), this::isReplaced, directory.resolve("config"));
+        if (discards(directory)) {
+            for (Path parent : Stream.concat(Stream.of(store.root(), epochs), separateLogs.stream())
+                    .toList()) {
+                delete(parent.resolve(name(directory)));
+            }
+        }
         withdraw(directory);
         return pending;
+    }
+
+    /** Follows no link. */
+    private static void delete(Path tree) throws IOException {
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path entry : StoreFiles.list(tree, any -> true)) {
+                delete(entry);
+            }
+        }
+        Files.deleteIfExists(tree);
     }
 
     /** A commit log elsewhere must stay on its own disk. */
@@ -172,8 +212,8 @@ public record StoreSetAside(StoreFiles store) {
         FileSync.sync(from);
     }
 
-    private static Path markerOf(Path directory) {
-        return directory.resolveSibling(name(directory) + MARKER);
+    private static Path markerOf(Path directory, String suffix) {
+        return directory.resolveSibling(name(directory) + suffix);
     }
 
     private static String name(Path file) {

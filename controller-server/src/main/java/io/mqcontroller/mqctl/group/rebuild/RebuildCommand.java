@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rebuild",
         description = {
-            "Sets a slave's store aside, so that it replicates everything again. Deletes nothing.",
+            "Sets a slave's store aside, so that it replicates everything again. Deletes nothing without --discard.",
             "The broker exits, and its supervisor must restart it. The command is safe to interrupt and to repeat."
         })
 public final class RebuildCommand extends SessionCommand {
@@ -57,6 +57,11 @@ public final class RebuildCommand extends SessionCommand {
     private boolean mayLose;
 
     @Option(
+            names = "--discard",
+            description = "Delete the old store, for a disk that cannot hold both. Needs two other replicas in sync.")
+    private boolean discard;
+
+    @Option(
             names = "--wait",
             paramLabel = "TIME",
             arity = "0..1",
@@ -73,6 +78,9 @@ public final class RebuildCommand extends SessionCommand {
 
     private boolean restarted;
 
+    /** A rebuild that is already under way has decided this itself. */
+    private boolean discarded;
+
     @Override
     public Integer call() throws CallException {
         if (!yes && !dryRun) {
@@ -81,7 +89,9 @@ public final class RebuildCommand extends SessionCommand {
                     "the replica cannot take over until it is rebuilt; add --yes to confirm, or --dry-run to preview");
         }
         RebuildRules rules = look();
-        Optional<String> obstacle = rules.obstacle(mayLose);
+        discarded = discard;
+        Optional<String> obstacle =
+                rules.obstacle(mayLose).or(() -> discard ? rules.obstacleToDiscard() : Optional.empty());
         if (obstacle.isPresent()) {
             throw rejection(obstacle.get());
         }
@@ -94,12 +104,14 @@ public final class RebuildCommand extends SessionCommand {
                         .field("group", group)
                         .field("replica", id)
                         .field("directory", directory)
+                        .field("discarded", discarded && !dryRun)
                         .field("setAside", !dryRun)
                         .field("inSync", !dryRun && brokerConfig.isEmpty())
                         .line(
                                 dryRun
-                                        ? "possible: " + what + " would move to " + directory
-                                        : what + " is in " + directory + "; " + next));
+                                        ? "possible: " + what
+                                                + (discarded ? " would be deleted" : " would move to " + directory)
+                                        : what + (discarded ? " is deleted" : " is in " + directory) + "; " + next));
         return ExitCode.OK.number();
     }
 
@@ -113,20 +125,17 @@ public final class RebuildCommand extends SessionCommand {
             throw rejection(
                     "it is down or has no agent; start it with bin/mqbroker, or stop it and run this command on its machine with --broker-config FILE");
         }
-        long askedNanos = System.nanoTime();
-        TruncationResponse response = new TruncationClient(session())
-                .askOnce(
-                        rules.group().getGroup(),
-                        id,
-                        TruncationRequest.newBuilder()
-                                .setAction(TruncationAction.TRUNCATION_ACTION_REBUILD)
-                                .setMasterLogBytes(rules.masterLogBytes())
-                                .setDryRun(dryRun));
-        if (!response.getError().isEmpty()) {
-            throw rejection(response.getError()
-                    + ". If its agent is too old for a rebuild, stop the broker and use --broker-config");
+        if (discard) {
+            TruncationResponse preview = ask(rules, true);
+            if (!preview.getDiscards() && !preview.getRebuilding()) {
+                throw rejection(
+                        "its agent or the leader is too old for --discard; stop the broker and use --broker-config");
+            }
         }
+        long askedNanos = System.nanoTime();
+        TruncationResponse response = ask(rules, dryRun);
         restarted = response.getRebuilding();
+        discarded = response.getDiscards();
         if (!dryRun) {
             session()
                     .waiting()
@@ -136,6 +145,23 @@ public final class RebuildCommand extends SessionCommand {
                             "the rebuild continues; \"mqctl group check " + name + " --wait\" waits for it");
         }
         return response.getSetAsideDirectory();
+    }
+
+    private TruncationResponse ask(RebuildRules rules, boolean preview) throws CallException {
+        TruncationResponse response = new TruncationClient(session())
+                .askOnce(
+                        rules.group().getGroup(),
+                        id,
+                        TruncationRequest.newBuilder()
+                                .setAction(TruncationAction.TRUNCATION_ACTION_REBUILD)
+                                .setMasterLogBytes(rules.masterLogBytes())
+                                .setDiscard(discard)
+                                .setDryRun(preview));
+        if (!response.getError().isEmpty()) {
+            throw rejection(response.getError()
+                    + ". If its agent is too old for a rebuild, stop the broker and use --broker-config");
+        }
+        return response;
     }
 
     private Optional<String> progress(long askedNanos) throws CallException {
@@ -190,10 +216,10 @@ public final class RebuildCommand extends SessionCommand {
             if (!dryRun) {
                 Groups.announce(
                         session().controllers(), rules.group().getGroup(), Procedure.PROCEDURE_REBUILD_STOPPED_REPLICA);
-                session().waiting().say("moving the store to " + directory);
-                store.request(directory);
+                session().waiting().say(discard ? "deleting the store" : "moving the store to " + directory);
+                store.request(directory, discard);
                 store.complete();
-                if (Files.notExists(directory)) {
+                if (!discard && Files.notExists(directory)) {
                     throw rejection("its store is already empty; start the broker");
                 }
             }
@@ -203,7 +229,7 @@ public final class RebuildCommand extends SessionCommand {
 
     private Path plan(StoreSetAside store, RebuildRules rules) throws CallException {
         try {
-            return store.plan(rules.masterLogBytes(), Instant.now());
+            return store.plan(rules.masterLogBytes(), discard, Instant.now());
         } catch (IOException e) {
             throw rejection(String.valueOf(e.getMessage()));
         }

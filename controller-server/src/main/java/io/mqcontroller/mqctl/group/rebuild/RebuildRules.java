@@ -15,6 +15,9 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
     private static final Set<String> DIVERGED =
             Set.of(Explanation.Why.OTHER_MESSAGES.name(), Explanation.Why.LOG_LONGER.name());
 
+    /** A master alone could die before the copy is complete. */
+    private static final int COPIES_WITHOUT_STORE = 2;
+
     /** @param mayLose whether the operator gives up the messages that only this store has */
     Optional<String> obstacle(boolean mayLose) {
         if (replica.getBrokerId() == group.getMaster()) {
@@ -38,6 +41,27 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
                 : whyOnlyCopy(master)
                         .map(reason -> "its store may have the only copy of some messages, because " + reason
                                 + "; see \"mqctl group describe\", and add --may-lose if consumers do not need them");
+    }
+
+    /** Why the store must not be deleted, even if it can be rebuilt. */
+    Optional<String> obstacleToDiscard() {
+        long others = group.getReplicasList().stream()
+                .filter(other -> isLiveMember(other)
+                        && !other.equals(replica)
+                        && other.getUnfit().isEmpty())
+                .count();
+        if (others < COPIES_WITHOUT_STORE) {
+            return Optional.of("--discard needs " + COPIES_WITHOUT_STORE
+                    + " other replicas that are in sync and fit, and the group has " + others
+                    + "; add a replica first, or enlarge the disk");
+        }
+        boolean holdsLoss = group.getLossesList().stream()
+                .anyMatch(loss -> loss.getState().equals("OPEN")
+                        && (!loss.hasTruncation() || loss.getBrokerId() == replica.getBrokerId()));
+        return holdsLoss
+                ? Optional.of(
+                        "its store may hold the messages of an open loss; resend or dismiss them first (runbook MessagesLost)")
+                : Optional.empty();
     }
 
     private Optional<String> whyOnlyCopy(ReplicaDetails master) {

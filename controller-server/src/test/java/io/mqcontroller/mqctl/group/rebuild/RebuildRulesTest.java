@@ -54,11 +54,35 @@ class RebuildRulesTest {
         }
     }
 
+    @Test
+    void aStoreIsDiscardedOnlyBesideTwoCopiesAndWithoutAnOpenLoss() {
+        assertEquals("", discard(group -> {}));
+        assertEquals(
+                "",
+                discard(group ->
+                        group.addLossesBuilder().setState("OPEN").setBrokerId(2).getTruncationBuilder()));
+        assertTrue(discard(group -> group.getReplicasBuilder(1).setAlive(false)).contains("the group has 1"));
+        assertTrue(discard(group -> group.getReplicasBuilder(1).setUnfit("a queue differs"))
+                .contains("the group has 1"));
+        assertTrue(discard(group ->
+                        group.addLossesBuilder().setState("OPEN").setBrokerId(3).getTruncationBuilder())
+                .contains("open loss"));
+        assertTrue(discard(group -> group.addLossesBuilder().setState("OPEN")).contains("open loss"));
+    }
+
+    private static String discard(Consumer<GroupDetails.Builder> change) {
+        return rules(change).obstacleToDiscard().orElse("");
+    }
+
     private static ReplicaDetails.Builder outsider(GroupDetails.Builder group) {
         return group.clearSyncStateSet().addAllSyncStateSet(List.of(1L, 2L)).getReplicasBuilder(2);
     }
 
     private static String obstacle(boolean mayLose, Consumer<GroupDetails.Builder> change) {
+        return rules(change).obstacle(mayLose).orElse("");
+    }
+
+    private static RebuildRules rules(Consumer<GroupDetails.Builder> change) {
         GroupDetails.Builder group = GroupDetails.newBuilder().setMaster(1);
         for (int id = 1; id <= 3; id++) {
             group.addSyncStateSet(id)
@@ -71,8 +95,6 @@ class RebuildRulesTest {
                     .setMinInSyncReplicas(2);
         }
         change.accept(group);
-        return new RebuildRules(group.build(), group.getReplicas(2))
-                .obstacle(mayLose)
-                .orElse("");
+        return new RebuildRules(group.build(), group.getReplicas(2));
     }
 }

@@ -119,9 +119,14 @@ final class MissedRolls {
         }
     }
 
-    /** The master has delivered or rolled all that was due before its read time. That time moves back if a new master lags. */
-    synchronized void onReadTime(long readMs) {
-        checkedUntilMs = Math.min(checkedUntilMs, readMs);
+    /**
+     * The master has delivered or rolled all that was due before its read time. That time moves back if a new master lags.
+     *
+     * @param readMs as far as this log has those deliveries
+     * @param passedMs as far as the master has come
+     */
+    synchronized void onReadTime(long readMs, long passedMs) {
+        checkedUntilMs = Math.min(checkedUntilMs, passedMs);
         if (readMs != prunedAtMs) {
             prunedAtMs = readMs;
             // The latest deliveries may still be truncated.

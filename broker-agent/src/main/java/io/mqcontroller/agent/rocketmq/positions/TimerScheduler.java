@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
+import io.mqcontroller.agent.rocketmq.tables.TimerLookahead;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.Queue;
@@ -64,6 +65,12 @@ public final class TimerScheduler {
     /** Whether the writer has to run. It outlasts {@link #leading} until the reader has stopped. */
     private volatile boolean pipelined;
 
+    /**
+     * The master's checkpoint while this log lacks what that covers. Scheduling up to it saves reading each message from the disk after a
+     * long copy. It is never stored, and a promotion returns to the slave's own checkpoint.
+     */
+    private volatile Optional<TimerCheckpoint> ahead = Optional.empty();
+
     private volatile long lastOwnCheckpoint;
 
     /** What the queue looked like after the last move. A repair of the queue changes them. */
@@ -113,6 +120,7 @@ public final class TimerScheduler {
     public void lead() {
         synchronized (role) {
             if (!leading) {
+                ahead = Optional.empty();
                 checkpoint.setMasterTimerQueueOffset(target());
                 promoted = true;
             }
@@ -189,7 +197,7 @@ public final class TimerScheduler {
         // The slack leaves time to sync and to replicate a copy before its original is deleted.
         long passedMs =
                 Math.max(settledUntilMs() - slots.slackMs(), System.currentTimeMillis() - RetentionHold.MAX_OVERDUE_MS);
-        missedRolls.onReadTime(settledUntilMs());
+        missedRolls.onReadTime(settledUntilMs(), passedByMasterMs(settledUntilMs()));
         long scheduled = pending.moveTo(passedMs);
         long missed =
                 missedRolls.firstBefore(Long.MAX_VALUE).map(Entry::logOffset).orElse(Long.MAX_VALUE);
@@ -200,7 +208,7 @@ public final class TimerScheduler {
 
     /** How many of the messages that the master has scheduled are missing here. Does not block. */
     long unscheduled() {
-        return leading ? 0 : checkpoint.getMasterTimerQueueOffset() - timer.getQueueOffset();
+        return leading ? 0 : masterPosition() - timer.getQueueOffset();
     }
 
     Optional<String> problem() {
@@ -224,13 +232,14 @@ public final class TimerScheduler {
         long from = Math.max(timer.getQueueOffset(), queue.begin());
         moveTo(from);
         long readMs = checkpoint.getLastReadTimeMs();
-        missedRolls.onReadTime(readMs);
+        long passedMs = passedByMasterMs(readMs);
+        missedRolls.onReadTime(readMs, passedMs);
         for (long position = from; position < target && position - from < BATCH; position++) {
             Optional<TimerRequest> message = queue.read(position);
             // In the master's order, so that a backlog leaves few rolls and copies waiting for each other.
             if (message.isPresent()
                     && !missedRolls.checkUntil(
-                            Math.min(readMs, message.get().getMsg().getStoreTimestamp()))) {
+                            Math.min(passedMs, message.get().getMsg().getStoreTimestamp()))) {
                 return true;
             }
             message.filter(stored -> slots.slotOf(stored) > files.horizonMs()).ifPresent(writer::schedule);
@@ -255,7 +264,17 @@ public final class TimerScheduler {
     }
 
     private long target() {
-        return Math.max(queue.begin(), Math.min(checkpoint.getMasterTimerQueueOffset(), queue.end()));
+        return Math.max(queue.begin(), Math.min(masterPosition(), queue.end()));
+    }
+
+    private long masterPosition() {
+        return Math.max(
+                checkpoint.getMasterTimerQueueOffset(),
+                ahead.map(TimerCheckpoint::getMasterTimerQueueOffset).orElse(0L));
+    }
+
+    private long passedByMasterMs(long ownMs) {
+        return Math.max(ownMs, ahead.map(TimerCheckpoint::getLastReadTimeMs).orElse(ownMs));
     }
 
     /** Discards what a former master has read or scheduled since its last checkpoint. */
@@ -309,9 +328,16 @@ public final class TimerScheduler {
     }
 
     /** Reads the queue. On a slave it also schedules. */
-    private final class Reader extends TimerMessageStore.TimerEnqueueGetService {
+    private final class Reader extends TimerMessageStore.TimerEnqueueGetService implements TimerLookahead {
         Reader(TimerMessageStore owner) {
             owner.super();
+        }
+
+        @Override
+        public void lookAhead(Optional<TimerCheckpoint> master) {
+            synchronized (role) {
+                ahead = master.filter(any -> !promoted && !leading);
+            }
         }
 
         @Override
@@ -425,7 +451,7 @@ public final class TimerScheduler {
                 throw new IllegalStateException("the timer log cannot be written; store.log has the cause");
             }
             // No delivery will take a passed entry out of the count.
-            if (slots.slotOf(message) < checkpoint.getLastReadTimeMs()) {
+            if (slots.slotOf(message) < passedByMasterMs(checkpoint.getLastReadTimeMs())) {
                 timer.addMetric(message.getMsg(), TimerFiles.recalls(message) ? 1 : -1);
             }
         }

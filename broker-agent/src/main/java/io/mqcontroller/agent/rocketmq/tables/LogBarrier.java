@@ -30,21 +30,24 @@ final class LogBarrier {
      * has to be read again: a slave that is always behind gets on that way, too.
      *
      * @param end of the master's log, read after the change
+     * @return whether this change was made
      */
-    void offer(long end, Throttle.Task change) throws Exception {
+    boolean offer(long end, Throttle.Task change) throws Exception {
         // A power cut may have taken what is waited for.
-        if (held == null || end < heldUntil) {
+        boolean own = held == null || end < heldUntil;
+        if (own) {
             held = change;
             heldUntil = end;
         }
         for (long waitedMs = 0; copiedEnd.getAsLong() < heldUntil; waitedMs += LOOK_MS) {
             if (waitedMs >= waitMs) {
-                return;
+                return false;
             }
             Thread.sleep(LOOK_MS);
         }
         Throttle.Task due = held;
         held = null;
         due.run();
+        return own;
     }
 }

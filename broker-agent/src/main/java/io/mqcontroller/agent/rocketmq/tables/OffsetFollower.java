@@ -66,8 +66,8 @@ final class OffsetFollower {
     /** The same for offsets and progress, which wait for the log; empty: they were never here. */
     private OptionalLong offsetsAsOf = OptionalLong.empty();
 
-    /** Takes what was read last of the master's progress. */
-    private Throttle.Task takeProgress;
+    /** What was read last of the master's progress. */
+    private ProgressTables.Reading lastProgress;
 
     /** Takes the offsets of a master without an agent; null: no new ones were read. */
     private Throttle.Task takeFetched;
@@ -231,19 +231,22 @@ final class OffsetFollower {
             throws Exception {
         delayThrottle.run(
                 freshProgress,
-                () -> takeProgress =
-                        sent.isPresent() ? progress.taking(sent.get()) : progress.readFrom(master.address()));
-        Throttle.Task takeThisProgress = takeProgress;
+                () -> lastProgress =
+                        sent.isPresent() ? progress.readFrom(sent.get()) : progress.readFrom(master.address()));
+        ProgressTables.Reading read = lastProgress;
         long logEnd = sent.isPresent() ? sent.get().logEnd() : master.logEnd();
         masterLogEnd = logEnd;
-        barrier.offer(
+        boolean taken = barrier.offer(
                 logEnd,
                 () -> change(() -> {
                     takeOffsets.run();
-                    takeThisProgress.run();
+                    progress.take(read);
                     offsetsAsOf = asOf;
                     failures.onSuccess(Clock.monotonicMs() + (hasAgent ? 0 : Math.max(0, fetchThrottle.dueInMs())));
                 }));
+        if (taken || master.isReplicating()) {
+            change(() -> progress.lookAhead(taken ? Optional.empty() : Optional.of(read)));
+        }
     }
 
     /** Until copying has begun, the log may hold what the master does not have. */

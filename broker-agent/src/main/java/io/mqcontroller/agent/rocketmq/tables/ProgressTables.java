@@ -18,23 +18,28 @@ final class ProgressTables {
         this.broker = broker;
     }
 
-    /** Reads how far the master is with delayed and timed messages; the task makes that this broker's progress. */
-    Throttle.Task readFrom(String master) throws Exception {
-        String delays = delayOffsetsOf(master);
-        Optional<TimerCheckpoint> timers = hasTimers() ? timerCheckpointOf(master) : Optional.empty();
-        return taking(delays, timers);
+    /** Says how far the master was with delayed and timed messages. */
+    record Reading(String delays, Optional<TimerCheckpoint> timers) {}
+
+    Reading readFrom(String master) throws Exception {
+        return new Reading(delayOffsetsOf(master), hasTimers() ? timerCheckpointOf(master) : Optional.empty());
     }
 
-    /** The task makes this the broker's progress. */
-    Throttle.Task taking(MasterProgress theirs) {
-        return taking(theirs.delayOffsets(), hasTimers() ? theirs.timer() : Optional.empty());
+    Reading readFrom(MasterProgress theirs) {
+        return new Reading(theirs.delayOffsets(), hasTimers() ? theirs.timer() : Optional.empty());
     }
 
-    private Throttle.Task taking(String delays, Optional<TimerCheckpoint> timers) {
-        return () -> {
-            takeDelayOffsets(delays);
-            timers.ifPresent(this::takeTimerCheckpoint);
-        };
+    /** Makes this the broker's progress. */
+    void take(Reading theirs) {
+        takeDelayOffsets(theirs.delays());
+        theirs.timers().ifPresent(this::takeTimerCheckpoint);
+    }
+
+    /** @param ahead empty when the broker's progress is the master's */
+    void lookAhead(Optional<Reading> ahead) {
+        if (hasTimers() && broker.getTimerMessageStore().getEnqueueGetService() instanceof TimerLookahead timer) {
+            timer.lookAhead(ahead.flatMap(Reading::timers));
+        }
     }
 
     private String delayOffsetsOf(String master) throws Exception {

@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.replication.StoreTruncation;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
+import io.mqcontroller.agent.rocketmq.tables.TimerLookahead;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -85,6 +86,23 @@ class TimerSchedulerTest extends StoreScenario {
             followMasterTo(position);
         }
 
+        assertPromotionDeliversPending();
+    }
+
+    /** The deliveries that the master's checkpoint covers lie in the part of the log that this slave lacks. */
+    @Test
+    void aCopyingSlaveSchedulesWhatArrivesWithoutTakingTheMastersProgress() {
+        followMasterTo(0);
+        TimerCheckpoint master = new TimerCheckpoint();
+        master.setMasterTimerQueueOffset(1_000);
+        master.setLastReadTimeMs(masterTimeMs + 50_000);
+        ((TimerLookahead) timer.getEnqueueGetService()).lookAhead(Optional.of(master));
+
+        pending.addAll(send("a", 20, 10));
+
+        within("they are scheduled").until(() -> timer.getCommitQueueOffset() == 20);
+        assertEquals(0, timer.getTimerCheckpoint().getMasterTimerQueueOffset());
+        assertEquals(980, scheduler.unscheduled());
         assertPromotionDeliversPending();
     }
 

@@ -191,6 +191,7 @@ final class AgentAssembly {
                         broker,
                         () -> ports.isHandedOver() ? "" : ownAddress.get(),
                         replication::commitRule,
+                        replication::newestEpoch,
                         new Staleness(this::status, roles, tables),
                         this::otherMaster,
                         config.get(AgentKeys.FAIL_UNCONFIRMED_SENDS)),

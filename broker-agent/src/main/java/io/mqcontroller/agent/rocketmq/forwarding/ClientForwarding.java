@@ -71,7 +71,7 @@ public final class ClientForwarding {
         masters = new MasterLookup(broker, hasPermit, () -> stopping);
 
         admission = new RequestAdmission(broker.admissionSettings(), this, broker::commitRule, nowMs);
-        relay = new Relay(forwarder, masters, admission, nowMs);
+        relay = new Relay(forwarder, masters, broker::logTip, admission, nowMs);
         sessions = new ClientSessions(relay, admission::unfinishedSends);
     }
 

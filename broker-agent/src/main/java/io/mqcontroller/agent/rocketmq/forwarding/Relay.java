@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -49,12 +50,16 @@ final class Relay {
     /** Longer than a master holds a poll of a default client or proxy. */
     private static final long POLL_TIMEOUT_MS = 60_000;
 
+    /** A killed master has a successor by then. The client needs the rest of its time for a retry. */
+    private static final long NEXT_EPOCH_MS = 1_500;
+
     private static final long RETRY_MS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
     private final Forwarder forwarder;
     private final MasterLookup masters;
+    private final Supplier<Optional<LogTip>> log;
     private final RequestAdmission admission;
     private final LongSupplier nowMs;
     private final ScheduledExecutorService thread =
@@ -81,10 +86,16 @@ final class Relay {
             RemotingCommand request,
             CompletableFuture<Optional<RemotingCommand>> result) {}
 
-    Relay(Forwarder forwarder, MasterLookup masters, RequestAdmission admission, LongSupplier nowMs) {
+    Relay(
+            Forwarder forwarder,
+            MasterLookup masters,
+            Supplier<Optional<LogTip>> log,
+            RequestAdmission admission,
+            LongSupplier nowMs) {
         this.admission = admission;
         this.forwarder = forwarder;
         this.masters = masters;
+        this.log = log;
         this.nowMs = nowMs;
     }
 
@@ -111,29 +122,72 @@ final class Relay {
         if (master == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        RemotingCommand request = write.request();
+        Optional<LogTip> before = write.arrival().kind() == RequestKind.SEND ? log.get() : Optional.empty();
         return forwarder
-                .forward(client, request, master, write.deadlineMs() - nowMs.getAsLong())
-                .handle((response, failure) -> {
-                    if (failure == null && !WriteAnswers.invitesRetry(response)) {
-                        return Optional.of(relayed(response, master));
-                    }
-                    // RocketMQ does not respond to a producer that reports its transaction as undecided.
-                    if (write.isAbandoned() || (request.isOnewayRPC() && failure instanceof TimeoutException)) {
-                        return Optional.of(WriteAnswers.timedOut(request));
-                    }
-                    masters.doubt();
-                    if (failure == null || failure instanceof Forwarder.NotSentException) {
-                        return Optional.empty();
-                    }
-                    if (failureLog.admits()) {
-                        LOG.warn(
-                                "agent: a message could not be forwarded to {}, and more may follow: {}",
-                                master,
-                                failure.toString());
-                    }
-                    return Optional.of(WriteAnswers.unknown(request, "the new master did not respond: " + failure));
-                });
+                .forward(client, write.request(), master, write.deadlineMs() - nowMs.getAsLong())
+                .handle((response, failure) -> failure == null
+                        ? CompletableFuture.completedFuture(onResponse(write, master, response))
+                        : onFailure(write, master, before, failure))
+                .thenCompose(outcome -> outcome);
+    }
+
+    private Optional<RemotingCommand> onResponse(Call write, String master, RemotingCommand response) {
+        if (!WriteAnswers.invitesRetry(response)) {
+            return Optional.of(relayed(response, master));
+        } else if (write.isAbandoned()) {
+            return Optional.of(WriteAnswers.timedOut(write.request()));
+        }
+        masters.doubt();
+        return Optional.empty();
+    }
+
+    private CompletableFuture<Optional<RemotingCommand>> onFailure(
+            Call write, String master, Optional<LogTip> before, Throwable failure) {
+        RemotingCommand request = write.request();
+        // RocketMQ does not respond to a producer that reports its transaction as undecided.
+        if (write.isAbandoned() || (request.isOnewayRPC() && failure instanceof TimeoutException)) {
+            return CompletableFuture.completedFuture(Optional.of(WriteAnswers.timedOut(request)));
+        }
+        masters.doubt();
+        if (failure instanceof Forwarder.NotSentException) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        CompletableFuture<Boolean> notStored = new CompletableFuture<>();
+        if (before.isPresent() && before.equals(log.get())) {
+            awaitNextEpoch(
+                    before.get(),
+                    master,
+                    Math.min(write.deadlineMs() - FALLBACK_MS, nowMs.getAsLong() + NEXT_EPOCH_MS),
+                    notStored);
+        } else {
+            notStored.complete(false);
+        }
+        return notStored.thenApply(proven -> {
+            if (proven) {
+                return Optional.empty();
+            }
+            if (failureLog.admits()) {
+                LOG.warn(
+                        "agent: a message could not be forwarded to {}, and more may follow: {}",
+                        master,
+                        failure.toString());
+            }
+            return Optional.of(WriteAnswers.unknown(request, "the new master did not respond: " + failure));
+        });
+    }
+
+    /**
+     * Finds out whether a send that got no response can be repeated without a duplicate. A killed master's sockets accept sends for as
+     * long as the kernel needs to unmap its store, and an asynchronous producer does not retry after an error.
+     */
+    private void awaitNextEpoch(LogTip before, String master, long untilMs, CompletableFuture<Boolean> notStored) {
+        LogTip now = log.get().orElse(before);
+        if (now.equals(before) && nowMs.getAsLong() < untilMs && !closed) {
+            thread.schedule(() -> awaitNextEpoch(before, master, untilMs, notStored), RETRY_MS, TimeUnit.MILLISECONDS);
+        } else {
+            notStored.complete(now.closes(before)
+                    && masters.current().filter(next -> !next.equals(master)).isPresent());
+        }
     }
 
     boolean isIdle() {

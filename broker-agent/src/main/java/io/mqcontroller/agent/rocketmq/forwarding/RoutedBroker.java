@@ -16,6 +16,9 @@ public interface RoutedBroker {
 
     Optional<FollowedMaster> followedMaster();
 
+    /** Empty before the log's first epoch. */
+    Optional<LogTip> logTip();
+
     /** Asks for the master; empty unless it is another broker. */
     Optional<String> lookUpMaster();
 

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.util.Optional;
@@ -14,6 +15,7 @@ public record RoutedRocketMq(
         BrokerController broker,
         Supplier<String> address,
         Supplier<CommitRule> rule,
+        Supplier<Optional<EpochHistory.Start>> epoch,
         Staleness staleness,
         Supplier<Optional<String>> otherMaster,
         boolean failsUnconfirmedSends)
@@ -36,6 +38,12 @@ public record RoutedRocketMq(
     @Override
     public Optional<FollowedMaster> followedMaster() {
         return staleness.tables().master();
+    }
+
+    @Override
+    public Optional<LogTip> logTip() {
+        return epoch.get()
+                .map(newest -> new LogTip(newest, broker.getMessageStore().getMaxPhyOffset()));
     }
 
     @Override

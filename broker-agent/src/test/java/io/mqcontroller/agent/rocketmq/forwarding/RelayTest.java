@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
+import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks how a former master holds, forwards and retries sends. */
 @NullMarked
@@ -90,6 +94,46 @@ class RelayTest extends RoutingFixture {
         next(forwarded).response().completeExceptionally(new IOException("connection lost"));
         assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
         assertTrue(forwarded.isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1000, true", "5, 900, true", "5, 1100, false", "6, 1000, false", "4, 0, false"})
+    void aSendIsRepeatedOnlyIfTheNextEpochBeginsBeforeIt(int epoch, long begin, boolean repeated) throws Exception {
+        loseASend();
+        followed = Optional.of(new FollowedMaster("10.0.0.3:10911", true, true));
+        tip = Optional.of(new LogTip(new EpochHistory.Start(epoch, begin), 1_200));
+        if (repeated) {
+            await().until(() -> nowMs.addAndGet(10) > 0 && !forwarded.isEmpty());
+            next(forwarded).respond(ResponseCode.SUCCESS);
+        }
+        assertEquals(
+                repeated ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR,
+                next(responses).getCode());
+        assertTrue(forwarded.isEmpty());
+    }
+
+    @Test
+    void aMasterThatIsElectedAgainMayStoreALostSend() throws Exception {
+        loseASend();
+        tip = Optional.of(new LogTip(new EpochHistory.Start(5, 1_000), 1_000));
+        assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
+    }
+
+    @Test
+    void withoutANextEpochALostSendFailsInTimeForARetry() throws Exception {
+        loseASend();
+        nowMs.addAndGet(1_500);
+        assertTrue(next(responses).getRemark().contains("the new master did not respond"));
+    }
+
+    private void loseASend() throws Exception {
+        follow(true);
+        tip = Optional.of(new LogTip(new EpochHistory.Start(4, 0), 1_000));
+        arrive(send());
+        Forwarded sent = next(forwarded);
+        // The failure is then handled on this thread.
+        await().until(() -> sent.response().getNumberOfDependents() > 0);
+        sent.response().completeExceptionally(new IOException("connection lost"));
     }
 
     @Test

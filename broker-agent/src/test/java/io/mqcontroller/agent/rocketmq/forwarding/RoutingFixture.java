@@ -62,6 +62,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     volatile Optional<String> listedMaster = Optional.empty();
     volatile CompletableFuture<Void> nameServerResponds = CompletableFuture.completedFuture(null);
     volatile CommitRule rule = new CommitRule(1, Set.of(1L, 2L), 2, 2);
+    volatile Optional<LogTip> tip = Optional.empty();
     volatile boolean respondsHere = true;
     volatile Runnable whileServing = () -> {};
     volatile boolean stale;
@@ -177,6 +178,11 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     @Override
     public Optional<FollowedMaster> followedMaster() {
         return followed;
+    }
+
+    @Override
+    public Optional<LogTip> logTip() {
+        return tip;
     }
 
     @Override

@@ -299,7 +299,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + STORE_CONFIG,
                             "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"
-                                    + " getDeleteFileBatchMax"),
+                                    + " getDeleteFileBatchMax getFlushConsumeQueueThoroughInterval"),
                     overrides(
                             ROCKETMQ + COMPACTION_LOGS,
                             "load doDispatch getMessage flush getCompactionLogPath getCompactionCqPath"),

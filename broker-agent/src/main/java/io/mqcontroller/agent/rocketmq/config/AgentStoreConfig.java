@@ -18,6 +18,8 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     /** RocketMQ lists every field as a key, unless its name begins with "this". */
     private volatile IntUnaryOperator thisExpirable = IntUnaryOperator.identity();
 
+    private volatile long thisSyncRequestWallMs;
+
     /** How long this store keeps its messages, unless one of them is pending. */
     public static Duration retentionOf(MessageStore store) {
         return Duration.ofHours(((AgentStoreConfig) store.getMessageStoreConfig()).configuredRetentionHours());
@@ -43,6 +45,19 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     public int getDeleteFileBatchMax() {
         int expirable = thisExpirable.applyAsInt(super.getDeleteFileBatchMax());
         return expirable == 0 ? super.getDeleteFileBatchMax() : expirable;
+    }
+
+    /** Makes RocketMQ sync all queues in its next round. After a crash it reads the commit log from the last such sync. */
+    public void requestQueueSync() {
+        thisSyncRequestWallMs = System.currentTimeMillis();
+    }
+
+    /** Has passed exactly if RocketMQ's last sync of all queues preceded the request. */
+    @Override
+    public int getFlushConsumeQueueThoroughInterval() {
+        return (int) Math.min(
+                super.getFlushConsumeQueueThoroughInterval(),
+                Math.abs(System.currentTimeMillis() - thisSyncRequestWallMs));
     }
 
     /** Warns that the log may need more disk space than its retention suggests. */

@@ -4,7 +4,7 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -13,19 +13,15 @@ import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.store.CommitLogDispatcher;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
-import org.apache.rocketmq.store.config.StorePathConfigHelper;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps the index of messages by key without a gap. After a crash RocketMQ deletes the index's unsynced file, which may cover days, and
- * indexes only the end of the commit log again. The index accepts messages only in order, so a background thread continues from its
+ * Keeps the index of messages by key without a gap. After a crash the index lacks its end, of which RocketMQ
+ * would index only what it dispatches again. The index accepts messages only in order, so a background thread continues from its
  * end, and hands over to the dispatcher when it has caught up.
  */
 @NullMarked
 final class KeyIndexCatchUp implements CommitLogDispatcher {
-    /** Where the header of an index file has the position of its last message. */
-    private static final int LAST_POSITION_IN_HEADER = 24;
-
     private static final long STEP_BYTES = 4 << 20;
     private static final long RETRY_MS = 1_000;
 
@@ -46,7 +42,7 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
     }
 
     /** Takes the place of RocketMQ's dispatcher for the index, unless the index is off or in RocksDB. Before the store is loaded. */
-    void install() {
+    void install(Path queueCheckpoint) throws IOException {
         Properties keys = MixAll.object2Properties(store.getMessageStoreConfig());
         if (store.getMessageStoreConfig().isMessageIndexEnable()
                 && !"true".equals(keys.getProperty("indexRocksDBEnable"))
@@ -55,6 +51,7 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
                     .replaceAll(
                             own -> own.getClass().getName().endsWith("$CommitLogDispatcherBuildIndex") ? this : own);
             behind = store.getDispatcherList().contains(this);
+            new KeyIndexRepair(store.getMessageStoreConfig()).run(queueCheckpoint);
         }
     }
 
@@ -129,17 +126,10 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
         return target;
     }
 
-    /** Reads all headers, because a power cut may have emptied the last one. */
     private long firstUnindexed() throws IOException {
-        File[] files = new File(StorePathConfigHelper.getStorePathIndex(
-                        store.getMessageStoreConfig().getStorePathRootDir()))
-                .listFiles(File::isFile);
         long last = 0;
-        for (File file : files == null ? new File[0] : files) {
-            try (RandomAccessFile header = new RandomAccessFile(file, "r")) {
-                header.seek(LAST_POSITION_IN_HEADER);
-                last = Math.max(last, header.readLong());
-            }
+        for (File file : new KeyIndexRepair(store.getMessageStoreConfig()).files()) {
+            last = Math.max(last, KeyIndexRepair.Header.of(file).lastPosition());
         }
         return new LogMessages(store)
                 .at(last)

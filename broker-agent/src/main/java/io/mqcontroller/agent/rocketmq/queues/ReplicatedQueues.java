@@ -96,7 +96,11 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         } catch (Exception e) {
             throw new IllegalStateException("queues of the wrong type could not be set aside: " + e, e);
         }
-        added.keyIndex.install();
+        try {
+            added.keyIndex.install(added.maintenance.checkpoints().file());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the index of keys cannot be repaired; check the disk: " + e, e);
+        }
         if (added.supported) {
             DeletedMessageFilter.addTo(store, added.queues);
             QueueRemovals.addTo(store, (topic, number) -> added.deletions.record(new QueueId(topic, number).subject()));

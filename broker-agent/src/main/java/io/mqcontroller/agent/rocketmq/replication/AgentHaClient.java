@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
+import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.peers.FirstRetries;
@@ -68,6 +69,7 @@ class AgentHaClient extends WakeableHaClient {
     /** Begins when the first bytes of a connection have come, because an empty log does not know where the master's begins. */
     private volatile Optional<BulkCopy> bulk = Optional.empty();
 
+    private boolean wasFarBehind;
     private long endAtHandshake;
     private volatile FirstRetries retries = new FirstRetries();
 
@@ -172,6 +174,12 @@ class AgentHaClient extends WakeableHaClient {
         if (end > endAtHandshake) {
             endAtHandshake = Long.MAX_VALUE;
             bulk = Optional.of(new BulkCopy(end, masterEnd(), nowMs));
+        }
+        wasFarBehind |= uncopiedBytes() >= BulkCopy.MIN_BYTES;
+        if (wasFarBehind && inSyncStateSet.getAsBoolean()) {
+            wasFarBehind = false;
+            // RocketMQ's period of a minute has covered gigabytes.
+            ((AgentStoreConfig) store.getMessageStoreConfig()).requestQueueSync();
         }
         if (bulk.isPresent()) {
             long limit = dispensable.getAsBoolean()

@@ -20,6 +20,7 @@
     <module>proto</module>
     <module>raft</module>
     <module>controller-server</module>
+    <module>integration-tests/aged-store</module>
     <module>broker-agent</module>
     <module>spec</module>
     <module>archive</module>
@@ -104,6 +105,7 @@
       <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-raft</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-broker-agent</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-aged-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>

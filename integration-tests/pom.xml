@@ -22,6 +22,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-aged-store</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

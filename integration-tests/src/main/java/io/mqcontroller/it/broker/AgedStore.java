@@ -2,6 +2,8 @@ package io.mqcontroller.it.broker;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.mqcontroller.aged.FileSeries;
+import io.mqcontroller.aged.ScheduledTimer;
 import io.mqcontroller.it.process.ManagedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

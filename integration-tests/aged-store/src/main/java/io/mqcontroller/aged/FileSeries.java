@@ -1,4 +1,4 @@
-package io.mqcontroller.it.broker;
+package io.mqcontroller.aged;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Appends records to a series of sparse files of one size, each named after its first offset, as RocketMQ does. */
 @NullMarked
-final class FileSeries implements Closeable {
+public final class FileSeries implements Closeable {
 
     private static final int PAGE_BYTES = 4096;
 
@@ -21,21 +21,21 @@ final class FileSeries implements Closeable {
     private long bufferOffset;
     private int buffered;
 
-    FileSeries(Path directory, int fileBytes, long firstOffset) throws IOException {
+    public FileSeries(Path directory, int fileBytes, long firstOffset) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.fileBytes = fileBytes;
         bufferOffset = firstOffset;
     }
 
     /** Writes a checkpoint of RocketMQ, which is one page. */
-    static void writeLongs(Path file, long... values) throws IOException {
+    public static void writeLongs(Path file, long... values) throws IOException {
         ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
         page.asLongBuffer().put(values);
         Files.createDirectories(file.getParent());
         Files.write(file, page.array());
     }
 
-    long offset() {
+    public long offset() {
         return bufferOffset + buffered;
     }
 
@@ -44,7 +44,7 @@ final class FileSeries implements Closeable {
     }
 
     /** Returns the zeroed space of the next record, to be filled before the next call. It must fit into the current file. */
-    ByteBuffer append(int bytes) throws IOException {
+    public ByteBuffer append(int bytes) throws IOException {
         if (buffered + bytes > buffer.length || remainingInFile() == fileBytes) {
             flush();
         }

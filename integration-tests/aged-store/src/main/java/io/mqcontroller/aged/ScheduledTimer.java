@@ -1,4 +1,4 @@
-package io.mqcontroller.it.broker;
+package io.mqcontroller.aged;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes the log, the wheel and the checkpoint of a timer that has scheduled all its messages, and delivered those that were due. */
 @NullMarked
-final class ScheduledTimer implements Closeable {
+public final class ScheduledTimer implements Closeable {
 
     private static final int FILE_BYTES = 100 << 20;
     private static final int ENTRY_BYTES = 52;
@@ -28,14 +28,14 @@ final class ScheduledTimer implements Closeable {
     private final ByteBuffer wheel = ByteBuffer.allocate(SLOTS * SLOT_BYTES);
     private long scheduled;
 
-    ScheduledTimer(Path store, long nowMs) throws IOException {
+    public ScheduledTimer(Path store, long nowMs) throws IOException {
         this.store = store;
         this.nowMs = nowMs;
         log = new FileSeries(store.resolve("timerlog"), FILE_BYTES, 0);
     }
 
     /** @param dueMs a whole second, less than two days after {@code storedMs} */
-    void schedule(long storedMs, long dueMs, long logOffset, int messageBytes, String topic) throws IOException {
+    public void schedule(long storedMs, long dueMs, long logOffset, int messageBytes, String topic) throws IOException {
         int remaining = log.remainingInFile();
         if (remaining < ENTRY_BYTES + END_OF_FILE_BYTES) {
             log.append(remaining).putInt(remaining).putLong(0).putInt(END_OF_FILE_MAGIC);

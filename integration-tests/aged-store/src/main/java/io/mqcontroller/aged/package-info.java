@@ -1,0 +1,2 @@
+/** Writes the store of a broker that has run for months, without RocketMQ's classes. */
+package io.mqcontroller.aged;

@@ -308,7 +308,7 @@ public final class CompatibilityTable {
                             "destroy load recoverOffsetTable truncateDirty correctMinOffset putMessagePositionInfoWrapper"),
                     overrides(
                             ROCKETMQ + "store/ConsumeQueue",
-                            "getMaxOffsetInQueue getMinOffsetInQueue truncateDirtyLogicFiles"),
+                            "destroy getMaxOffsetInQueue getMinOffsetInQueue truncateDirtyLogicFiles"),
                     overrides(ROCKETMQ + "store/queue/QueueOffsetOperator", "remove"),
                     overrides(ROCKETMQ + "remoting/RPCHook", "doBeforeRequest doAfterResponse"),
                     overrides(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Continues at an offset without a file, until its next message makes it an ordinary queue. */
 @NullMarked
 public final class QuietQueue extends ConsumeQueue {
-    private final long begin;
+    private volatile long begin;
 
     QuietQueue(DefaultMessageStore store, String topic, int number, long begin) {
         super(topic, number, queuesOf(store), store.getMessageStoreConfig().getMappedFileSizeConsumeQueue(), store);
@@ -29,7 +29,8 @@ public final class QuietQueue extends ConsumeQueue {
 
     /** Whether this queue has an end, but no file yet. */
     public static boolean isQuiet(@Nullable ConsumeQueueInterface queue) {
-        return queue instanceof QuietQueue
+        return queue instanceof QuietQueue quiet
+                && quiet.begin > 0
                 && StoreInternals.filesOf(queue).orElseThrow().getMappedFiles().isEmpty();
     }
 
@@ -42,6 +43,13 @@ public final class QuietQueue extends ConsumeQueue {
     @Override
     public long getMinOffsetInQueue() {
         return Math.max(begin, super.getMinOffsetInQueue());
+    }
+
+    /** RocketMQ keeps the queues that it empties when a store has lost its log. */
+    @Override
+    public void destroy() {
+        begin = 0;
+        super.destroy();
     }
 
     /** RocketMQ would make a queue without files skip every message before this position. */

@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.jspecify.annotations.NullMarked;
@@ -95,6 +97,19 @@ class QuietQueueTest extends StoreScenario {
         long position = rebuilt.ranges().end();
         rebuilt.write("next", 1);
         assertContinuesWith(position);
+    }
+
+    @Test
+    void itIsRecordedAgainAfterRocketMqHasEmptiedTheQueues() throws Exception {
+        rebuilt.close();
+        UtilAll.deleteFile(rebuilt.folder().resolve("commitlog").toFile());
+        rebuilt.restart(false);
+        rebuilt.follow(master, 1);
+        rebuilt.awaitAllOf(master);
+
+        StoreReplica.within("the queues are equal").until(rebuilt.queues().compareNow()::getAsBoolean);
+
+        assertEquals(OptionalLong.of(END), QuietQueues.endOf(rebuilt.folder().resolve("consumequeue/t/0")));
     }
 
     /** As in a copy of the store that has dropped the attributes. */

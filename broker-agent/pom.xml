@@ -61,6 +61,7 @@
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-raft</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-raft</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-aged-store</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

@@ -39,6 +39,7 @@ public final class GrpcFailovers extends FailoverCommand {
     @Override
     void measure(StringBuilder table) {
         TestCluster.Builder builder = TestCluster.of("grpc-failovers")
+                .emptyStores()
                 .agents(2)
                 .brokerKey("allAckInSyncStateSet", "true")
                 .brokerKey("timerWheelEnable", "true");

@@ -1,8 +1,10 @@
 package io.mqcontroller.benchmark.compare;
 
-import io.mqcontroller.it.broker.AgedStore;
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Names the sizes of the stores and of the crowd. */
 enum ComparedSize {
@@ -28,7 +30,13 @@ enum ComparedSize {
     Optional<AgedStore> store(long nowMs) {
         return this == NEW
                 ? Optional.empty()
-                : Optional.of(new AgedStore(queues, messages, MESSAGE_BYTES, EXPIRED_ENTRIES, nowMs));
+                : Optional.of(new AgedStore(
+                        Set.of(Trait.TRIMMED_LOG, Trait.TIMED, Trait.POPPED),
+                        queues,
+                        messages,
+                        MESSAGE_BYTES,
+                        EXPIRED_ENTRIES,
+                        nowMs));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.mqcontroller.benchmark.compare;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.ReferenceCluster;
-import io.mqcontroller.it.broker.AgedStore;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
 import io.mqcontroller.it.client.ClientCrowd;
@@ -295,7 +295,7 @@ public final class FailoverComparison implements Callable<Integer> {
 
     private ReplicaGroup start(Column column, Placement placement) {
         TestCluster.Builder builder =
-                ReferenceCluster.recommended().launcherJvms().placement(placement);
+                ReferenceCluster.recommended().emptyStores().launcherJvms().placement(placement);
         Optional.ofNullable(jvmOptions).ifPresent(builder::brokerJvm);
         Map<String, String> keys = new HashMap<>(configuration);
         keys.putIfAbsent("mappedFileSizeCommitLog", Integer.toString(AgedStore.LOG_FILE_BYTES));
@@ -324,7 +324,7 @@ public final class FailoverComparison implements Callable<Integer> {
             if (losesMachines()) {
                 cluster.addNameServerBesideEachBroker();
             }
-            store.ifPresent(aged -> aged.writeTo(brokers, ours ? 1 : 0));
+            store.ifPresent(aged -> brokers.forEach(broker -> broker.beginWith(aged)));
             cluster.servers().heal();
         }));
     }

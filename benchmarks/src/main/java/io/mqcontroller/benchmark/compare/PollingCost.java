@@ -19,6 +19,7 @@ public final class PollingCost {
             System.exit(2);
         }
         try (ReferenceCluster cluster = ReferenceCluster.startSecured(ReferenceCluster.recommended()
+                .emptyStores()
                 .launcherJvms()
                 .controllers(1)
                 .brokers(1)

@@ -44,6 +44,7 @@ final class Group implements AutoCloseable {
                         .brokerKey("allAckInSyncStateSet", "true")
                         .brokerKey("flushDiskType", stage == Row.Stage.SYNC_FLUSH ? "SYNC_FLUSH" : "ASYNC_FLUSH");
         settings.group(name)
+                .emptyStores()
                 .version(options.release)
                 // RocketMQ's defaults, which the tests lower.
                 .brokerKey("transactionMetricFlushInterval", "10000")

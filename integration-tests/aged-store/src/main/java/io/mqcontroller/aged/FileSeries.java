@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Appends records to a series of sparse files of one size, each named after its first offset, as RocketMQ does. */
 @NullMarked
-public final class FileSeries implements Closeable {
+final class FileSeries implements Closeable {
 
     private static final int PAGE_BYTES = 4096;
 
@@ -21,21 +21,21 @@ public final class FileSeries implements Closeable {
     private long bufferOffset;
     private int buffered;
 
-    public FileSeries(Path directory, int fileBytes, long firstOffset) throws IOException {
+    FileSeries(Path directory, int fileBytes, long firstOffset) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.fileBytes = fileBytes;
         bufferOffset = firstOffset;
     }
 
     /** Writes a checkpoint of RocketMQ, which is one page. */
-    public static void writeLongs(Path file, long... values) throws IOException {
+    static void writeLongs(Path file, long... values) throws IOException {
         ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
         page.asLongBuffer().put(values);
         Files.createDirectories(file.getParent());
         Files.write(file, page.array());
     }
 
-    public long offset() {
+    long offset() {
         return bufferOffset + buffered;
     }
 
@@ -44,7 +44,7 @@ public final class FileSeries implements Closeable {
     }
 
     /** Returns the zeroed space of the next record, to be filled before the next call. It must fit into the current file. */
-    public ByteBuffer append(int bytes) throws IOException {
+    ByteBuffer append(int bytes) throws IOException {
         if (buffered + bytes > buffer.length || remainingInFile() == fileBytes) {
             flush();
         }

@@ -68,7 +68,7 @@ public final class QuickStart {
     }
 
     private TestCluster.Builder settings() {
-        TestCluster.Builder builder = TestCluster.of("quickstart").kind(ControllerKind.OURS);
+        TestCluster.Builder builder = TestCluster.of("quickstart").emptyStores().kind(ControllerKind.OURS);
         return agents
                 ? builder.recommended()
                 : builder.brokerKey("allAckInSyncStateSet", "true").brokerKey("haMaxTimeSlaveNotCatchup", "4000");

@@ -1,5 +1,6 @@
 package io.mqcontroller.it.broker;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.process.ApacheCommand;
 import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Folders;
@@ -29,6 +30,9 @@ public final class Broker implements AutoCloseable {
     /** The heap and the collector of {@code bin/mqbroker}, for unmodified brokers, which start without it. */
     public static final String LAUNCHER_JVM = "-Xms1g -Xmx1g -XX:+UseG1GC -XX:MetaspaceSize=256m";
 
+    /** Small enough for tests to fill several files. */
+    public static final int LOG_FILE_BYTES = 16 << 20;
+
     /** What a broker logs every second, of no interest here. */
     private static final List<String> NOISE = List.of("PopReviveService", "[WATERMARK]");
 
@@ -54,6 +58,7 @@ public final class Broker implements AutoCloseable {
     private BrokerKind kind = BrokerKind.UNMODIFIED;
     private Product product = Product.underTest();
     private String jvmOptions = "-Xms200m -Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+    private Optional<AgedStore> past = Optional.empty();
     private ManagedProcess process;
 
     /**
@@ -85,8 +90,13 @@ public final class Broker implements AutoCloseable {
         this.keys.put("listenPort", Integer.toString(port));
         this.keys.put("storePathRootDir", store().toString());
         this.keys.put("storePathCommitLog", store().resolve("commitlog").toString());
-        this.keys.put("mappedFileSizeCommitLog", "16777216");
+        this.keys.put("mappedFileSizeCommitLog", Integer.toString(LOG_FILE_BYTES));
         this.keys.putAll(keys);
+    }
+
+    /** Its first start finds this store, unless it has a commit log by then, or keeps its queues or tables in RocksDB. */
+    public void beginWith(AgedStore aged) {
+        past = Optional.of(aged);
     }
 
     /** What it is from its next start on. */
@@ -129,12 +139,24 @@ public final class Broker implements AutoCloseable {
     }
 
     public void start() {
+        past.ifPresent(this::writeStore);
+        past = Optional.empty();
         Path configuration = writeConfiguration();
         process = ManagedProcess.start(
                 name,
                 folder,
                 host.command(kind.command(product, version, home(), jvmOptions, configuration)),
                 kind.environment(version, home(), jvmOptions));
+    }
+
+    private void writeStore(AgedStore aged) {
+        boolean inFiles = keys.getOrDefault("storeType", "default").equals("default")
+                && keys.getOrDefault("configManagerVersion", "v1").equals("v1");
+        if (inFiles
+                && !Files.exists(store().resolve("checkpoint"))
+                && commitLog().end() == 0) {
+            aged.writeTo(keys);
+        }
     }
 
     /** Runs {@code mqbroker --reset-store} on its closed store. Returns false if the store lacks no part, and so was not changed. */

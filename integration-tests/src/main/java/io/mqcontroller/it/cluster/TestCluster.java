@@ -1,5 +1,7 @@
 package io.mqcontroller.it.cluster;
 
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.broker.CommitLog;
@@ -23,7 +25,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -81,9 +85,14 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private void addBrokers() {
+        Optional<AgedStore> past =
+                builder.past.apply(AgedStore.small(Broker.LOG_FILE_BYTES, System.currentTimeMillis()));
         for (int i = 1; i <= builder.brokers; i++) {
-            add(builder.keysOfOne.getOrDefault(i, Map.of()))
-                    .use(i <= builder.agents ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
+            Broker broker = add(builder.keysOfOne.getOrDefault(i, Map.of()));
+            broker.use(i <= builder.agents ? BrokerKind.WITH_AGENT : BrokerKind.UNMODIFIED);
+            // RocketMQ's controller begins with epoch 1, whatever the log holds.
+            past.map(aged -> builder.kind.isOurs() ? aged : aged.without(Trait.MANY_EPOCHS))
+                    .ifPresent(broker::beginWith);
         }
     }
 
@@ -100,6 +109,7 @@ public final class TestCluster implements AutoCloseable {
         private boolean launcherJvms;
         private Optional<String> brokerJvm = Optional.empty();
         private Placement placement = Placement.LOCAL;
+        private Function<AgedStore, Optional<AgedStore>> past = Optional::of;
         private final Map<String, String> controllerKeys = new TreeMap<>();
         private final Map<String, String> brokerKeys = new TreeMap<>();
         private final Map<Integer, Map<String, String>> keysOfOne = new TreeMap<>();
@@ -159,6 +169,18 @@ public final class TestCluster implements AutoCloseable {
             return controllerKey("brokerConnectionLossGraceMs", "1000")
                     .brokerKey("controllerHeartBeatTimeoutMills", LONG_HEARTBEAT_TIMEOUT_MS)
                     .brokerKey("haStragglerMillis", LONG_HEARTBEAT_TIMEOUT_MS);
+        }
+
+        /** Changes the store with which the first brokers begin: a small one with all traits of age. */
+        public Builder stores(UnaryOperator<AgedStore> change) {
+            past = usual -> Optional.of(change.apply(usual));
+            return this;
+        }
+
+        /** For a group's first day. */
+        public Builder emptyStores() {
+            past = usual -> Optional.empty();
+            return this;
         }
 
         /** Where its processes run. */

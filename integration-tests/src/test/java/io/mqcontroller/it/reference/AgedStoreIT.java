@@ -2,11 +2,11 @@ package io.mqcontroller.it.reference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.EventRunner;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ReferenceEvent;
-import io.mqcontroller.it.broker.AgedStore;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.client.ClientCrowd;
 import io.mqcontroller.it.client.DriverLauncher;
@@ -39,12 +39,12 @@ class AgedStoreIT {
 
     @Test
     void roleChangesAndAnEmptyReplica() {
-        AgedStore store = new AgedStore(QUEUES, MESSAGES, MESSAGE_BYTES, EXPIRED_ENTRIES, System.currentTimeMillis());
-        try (ReferenceCluster cluster = ReferenceCluster.startSecured(
-                        ReferenceCluster.recommended().controllers(1), secured -> {
-                            store.writeTo(secured.servers().brokers(), 1);
-                            secured.servers().heal();
-                        });
+        TestCluster.Builder settings = ReferenceCluster.recommended()
+                .controllers(1)
+                .brokerKey("mappedFileSizeCommitLog", Integer.toString(AgedStore.LOG_FILE_BYTES))
+                .stores(small ->
+                        new AgedStore(small.traits(), QUEUES, MESSAGES, MESSAGE_BYTES, EXPIRED_ENTRIES, small.nowMs()));
+        try (ReferenceCluster cluster = ReferenceCluster.startSecured(settings);
                 ClientCrowd crowd = startCrowd(cluster);
                 ReferenceApplication application =
                         cluster.startApplicationWithOwnTopicsOnly("shop", ReferenceApplication.HALF_RATE)) {

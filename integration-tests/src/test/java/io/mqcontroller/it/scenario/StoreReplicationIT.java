@@ -102,6 +102,9 @@ class StoreReplicationIT {
                 agent.resolve("test-classes").toString(),
                 agent.resolve("classes").toString(),
                 Checkout.root().resolve("proto/target/classes").toString(),
+                Checkout.root()
+                        .resolve("integration-tests/aged-store/target/classes")
+                        .toString(),
                 testing,
                 Checkout.rocketMq(version));
     }

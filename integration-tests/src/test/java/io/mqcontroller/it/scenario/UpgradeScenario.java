@@ -2,6 +2,8 @@ package io.mqcontroller.it.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.broker.NameServer;
@@ -39,6 +41,8 @@ abstract class UpgradeScenario {
     static final String GROUP = "broker-a";
 
     final Path folder = Folders.temporary("upgrade");
+    private final AgedStore past =
+            AgedStore.small(Broker.LOG_FILE_BYTES, System.currentTimeMillis()).without(Trait.MANY_EPOCHS);
     private final List<AutoCloseable> running = new ArrayList<>();
     final NameServer nameServer = add(new NameServer(VERSION, Host.LOCAL, folder));
     final ControllerCluster controllers =
@@ -74,10 +78,12 @@ abstract class UpgradeScenario {
     }
 
     Broker plain(String version, String name, int id, String role) {
-        return broker(
+        Broker broker = broker(
                 version,
                 name,
                 Map.of("enableControllerMode", "false", "brokerId", Integer.toString(id), "brokerRole", role));
+        broker.beginWith(past);
+        return broker;
     }
 
     /** Over the store that a broker of this name has left. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -113,10 +114,25 @@ final class LifecycleGroup implements AutoCloseable {
     }
 
     void begin(StoreReplica first) throws Exception {
+        begin(first, List.of());
+    }
+
+    /** A replica whose queues are in RocksDB begins empty, because an aged store has them in files. */
+    void begin(StoreReplica first, AgedStore aged) throws Exception {
+        if (storages.get(first).rocksDb()) {
+            begin(first);
+        } else {
+            epoch = aged.lastEpoch();
+            begin(first, first.beginWith(aged));
+        }
+    }
+
+    private void begin(StoreReplica first, List<AgedStore.Entry> past) throws Exception {
         master = first;
         master.restart(false);
         master.lead(++epoch, Set.of(master.id()));
         List.of(StoreServices.TIMED, StoreServices.HALF, StoreServices.OUTCOMES).forEach(model::clear);
+        model.inherit(past, master.ranges());
         create(FILLER.topic(), Kind.SIMPLE);
         send(FILLER, 10);
     }
@@ -465,6 +481,16 @@ final class LifecycleGroup implements AutoCloseable {
             assertDeliveredBy(slave);
         }
         deletionsConfirmed = true;
+    }
+
+    /** Waits until the comparison in the background has repaired this slave's entries. */
+    void awaitEntryComparison(StoreReplica slave) {
+        StoreReplica.within(slave + " has compared its entries")
+                .ignoreException(IndexOutOfBoundsException.class)
+                .untilAsserted(() -> {
+                    slave.queues().compareEntries();
+                    check();
+                });
     }
 
     private static String unfit(StoreReplica slave) {

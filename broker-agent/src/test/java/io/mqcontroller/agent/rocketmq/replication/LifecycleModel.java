@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +25,8 @@ final class LifecycleModel {
     /** No message before this position is demanded of any replica. */
     private long unexpiredFrom;
 
+    private long inheritedUntil;
+
     /** @param count the number of queue offsets that the message takes */
     private record Acknowledged(long offset, int count, long position) {}
 
@@ -40,6 +44,15 @@ final class LifecycleModel {
         queues.put(queue, new ArrayList<>());
         consumed.remove(queue);
         keys.remove(queue);
+    }
+
+    /** Demands the messages of an aged store too. Its timed messages are due at other times than the new ones. */
+    void inherit(List<AgedStore.Entry> entries, LogRanges log) {
+        entries.forEach(
+                entry -> queues.computeIfAbsent(new QueueId(entry.topic(), entry.queue()), first -> new ArrayList<>())
+                        .add(new Acknowledged(entry.offset(), 1, entry.position())));
+        unexpiredFrom = log.begin();
+        inheritedUntil = log.end();
     }
 
     void keepByKey(QueueId queue) {
@@ -79,10 +92,10 @@ final class LifecycleModel {
                 "the list of timed messages at " + replica,
                 queues.get(StoreServices.TIMED).stream()
                         .map(Acknowledged::position)
-                        .filter(position -> position >= unexpiredFrom)
+                        .filter(position -> position >= Math.max(unexpiredFrom, inheritedUntil))
                         .toList(),
                 services.dueAt(dueWallMs).stream()
-                        .filter(position -> position >= unexpiredFrom)
+                        .filter(position -> position >= Math.max(unexpiredFrom, inheritedUntil))
                         .toList());
         long checked = services.checkedUntil();
         require(

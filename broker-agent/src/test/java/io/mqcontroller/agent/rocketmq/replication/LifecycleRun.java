@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.rocketmq.common.UtilAll;
 
 /**
@@ -98,15 +100,16 @@ final class LifecycleRun {
         try (LifecycleGroup group = new LifecycleGroup(folder, usesRocksDb(seed), mutants)) {
             LifecycleRun run = new LifecycleRun(seed, group);
             try {
-                run.takeSteps();
+                run.takeSteps(StoreReplica.aged(seed));
             } catch (Exception | AssertionError e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\nafter " + run.history, e);
             }
         }
     }
 
-    private void takeSteps() throws Exception {
-        group.begin(newReplica());
+    private void takeSteps(AgedStore aged) throws Exception {
+        history.add("aged " + new TreeSet<>(aged.traits()));
+        group.begin(newReplica(), aged);
         for (int slaves = 1 + random.nextInt(2); slaves > 0; slaves--) {
             away.add(newReplica());
         }
@@ -275,14 +278,15 @@ final class LifecycleRun {
         if (damage.item() == BrokerState.TIMER_WHEEL) {
             victim.services().ifPresent(StoreServices::flushWheel);
         }
-        StoreReplica next = damage.needsMaster() && !others.isEmpty() ? others.get(0) : victim;
-        history.add("crash all, elect " + next.id());
         group.killAll();
+        boolean needsMaster = damage.needsMaster(victim.folder());
+        StoreReplica next = needsMaster && !others.isEmpty() ? others.get(0) : victim;
+        history.add("crash all, elect " + next.id());
         for (StoreReplica replica : group.slaves()) {
             backUp(replica);
         }
         if (next.equals(victim)) {
-            if (!damage.needsMaster()) {
+            if (!needsMaster) {
                 assertEquals(List.of(), inflict(damage, victim));
             }
             group.startAll(victim);
@@ -295,12 +299,15 @@ final class LifecycleRun {
 
     /** Only a replica without its epochs may ask the operator for a rebuild. */
     private void joinDamaged(StoreReplica replica, StoreDamage damage) throws Exception {
+        boolean hidden = damage.hitsOldEntries(replica.folder());
         List<String> problems = inflict(damage, replica);
         if (problems.isEmpty()) {
             group.join(replica, true);
             problems = group.awaitLogOrProblem(replica).stream().toList();
         }
-        if (!problems.isEmpty()) {
+        if (hidden) {
+            group.awaitEntryComparison(replica);
+        } else if (!problems.isEmpty()) {
             assertTrue(
                     damage.item() == BrokerState.EPOCHS && problems.get(0).contains("rebuild-replica"),
                     problems.get(0));

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.proto.config.BrokerState;
 import java.io.IOException;
@@ -61,9 +62,11 @@ class LostPagesTest extends StoreScenario {
             config.setFlushIntervalConsumeQueue(Integer.MAX_VALUE);
         });
         TaggedMessages.createTopics(replica, TOPICS);
+        AgedStore aged = StoreReplica.aged(seed);
+        replica.beginWith(aged);
         replica.restart(false);
-        replica.lead(1, Set.of(1L));
-        for (int epoch = 2; epoch <= 5; epoch++) {
+        replica.lead(aged.lastEpoch() + 1, Set.of(1L));
+        for (int epoch = aged.lastEpoch() + 2; epoch <= aged.lastEpoch() + 5; epoch++) {
             send(replica, random);
             syncQueues(replica.store());
             for (int i = 0; i < 6; i++) {

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.aged.AgedStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ class RandomFailoverTest extends StoreScenario {
     private Random random;
     private StoreReplica master;
     private int epoch;
+    private long syncedEnd;
 
     static LongStream seeds() {
         long first = Long.getLong("seed", 1);
@@ -43,12 +45,17 @@ class RandomFailoverTest extends StoreScenario {
     @MethodSource("seeds")
     void replicasEndAlike(long seed) throws Exception {
         random = new Random(seed);
+        AgedStore aged = StoreReplica.aged(seed);
+        epoch = aged.lastEpoch();
         for (int id = 1; id <= 3; id++) {
-            all.add(new StoreReplica(folder.resolve(Integer.toString(id)), id, replicas).open());
+            StoreReplica replica = new StoreReplica(folder.resolve(Integer.toString(id)), id, replicas);
+            replica.beginWith(aged);
+            all.add(replica.open());
         }
         master = all.get(0);
         master.lead(++epoch, Set.of(master.id()));
         master.write("first", Map.of("KEYS", "first"));
+        syncedEnd = master.ranges().end();
         List<StoreReplica> slaves = join(others());
         for (int i = 0; i < FAILOVERS; i++) {
             breakOff(slaves);
@@ -96,7 +103,7 @@ class RandomFailoverTest extends StoreScenario {
             replica.restart(random.nextBoolean());
         } else {
             long end = replica.ranges().end();
-            replica.lose(Math.max(replica.ranges().sizeAt(0), end - random.nextInt(MAX_LOST_BYTES)), end);
+            replica.lose(Math.max(syncedEnd, end - random.nextInt(MAX_LOST_BYTES)), end);
             whole.put(replica, replica.ranges().surelyWholeUntil());
         }
     }
@@ -111,10 +118,11 @@ class RandomFailoverTest extends StoreScenario {
     }
 
     private void elect(StoreReplica next) throws Exception {
-        byte[] had = next.ranges().read(0, whole.get(next).intValue());
+        long begin = next.ranges().begin();
+        byte[] had = next.ranges().read(begin, (int) (whole.get(next) - begin));
         master = next;
         master.lead(++epoch, Set.of(master.id()));
-        assertArrayEquals(had, master.ranges().read(0, whole.get(next).intValue()));
+        assertArrayEquals(had, master.ranges().read(begin, had.length));
     }
 
     /** They copy all, and then nothing more by themselves. */

@@ -2,6 +2,8 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,15 +38,16 @@ class RandomUpgradeTest {
         Path folder = Files.createTempDirectory("upgrade-" + seed + "-");
         Map<String, StoreReplica> replicas = new HashMap<>();
         try {
-            upgrade(new Random(seed), folder, replicas);
+            upgrade(new Random(seed), StoreReplica.aged(seed).without(Trait.MANY_EPOCHS), folder, replicas);
         } finally {
             replicas.values().parallelStream().forEach(StoreReplica::close);
             UtilAll.deleteFile(folder.toFile());
         }
     }
 
-    private static void upgrade(Random random, Path folder, Map<String, StoreReplica> others) throws Exception {
-        List<StoreReplica> replicas = writeOldLogs(random, folder, others);
+    private static void upgrade(Random random, AgedStore aged, Path folder, Map<String, StoreReplica> others)
+            throws Exception {
+        List<StoreReplica> replicas = writeOldLogs(random, aged, folder, others);
         StoreReplica master = Collections.max(
                 replicas, Comparator.comparingLong(replica -> replica.ranges().end()));
         long begin = master.ranges().begin();
@@ -77,10 +80,11 @@ class RandomUpgradeTest {
     /**
      * All have a common beginning; behind it each has nothing, a part of what another one has, or messages of its own.
      */
-    private static List<StoreReplica> writeOldLogs(Random random, Path folder, Map<String, StoreReplica> others)
-            throws Exception {
+    private static List<StoreReplica> writeOldLogs(
+            Random random, AgedStore aged, Path folder, Map<String, StoreReplica> others) throws Exception {
         List<StoreReplica> replicas = new ArrayList<>();
         StoreReplica first = new StoreReplica(folder.resolve("1"), 1, others);
+        first.beginWith(aged);
         first.open().write("common", random.nextInt(1_500));
         first.close();
         replicas.add(first);
@@ -96,7 +100,7 @@ class RandomUpgradeTest {
         }
         for (StoreReplica replica : replicas) {
             replica.open().write("own of " + replica.id(), random.nextBoolean() ? random.nextInt(600) : 0);
-            int files = (int) (replica.ranges().end() / StoreReplica.FILE_BYTES);
+            int files = (int) ((replica.ranges().end() - replica.ranges().begin()) / StoreReplica.FILE_BYTES);
             if (files > 0 && random.nextBoolean()) {
                 replica.close();
                 replica.expire(random.nextInt(files + 1));

@@ -44,22 +44,38 @@ record StoreDamage(BrokerState item, Fault fault, long choice) {
                 own.nextLong());
     }
 
-    /** Whether only another replica can restore the item. */
-    boolean needsMaster() {
-        return item == COMMIT_LOG || item == EPOCHS || item == COMPACTION_LOGS;
+    /** Whether only another replica can restore the item, or find the damage. */
+    boolean needsMaster(Path store) throws IOException {
+        return item == COMMIT_LOG || item == EPOCHS || item == COMPACTION_LOGS || hitsOldEntries(store);
+    }
+
+    /** A start reads only the last three files of a queue. Damage to the synced ones before them is left to the comparison of entries. */
+    boolean hitsOldEntries(Path store) throws IOException {
+        if (fault != Fault.TORN
+                || item != BrokerState.CONSUME_QUEUES
+                || rootsOf(item, store).isEmpty()) {
+            return false;
+        }
+        Path part = partOf(store, new Random(choice));
+        List<Path> files = children(part.getParent());
+        return Files.isRegularFile(part) && files.indexOf(part) < files.size() - 3;
+    }
+
+    private Path partOf(Path store, Random random) throws IOException {
+        Path part = pick(rootsOf(item, store), random);
+        while (item != COMMIT_LOG && !isDatabase(part) && !children(part).isEmpty() && random.nextInt(3) > 0) {
+            part = pick(children(part), random);
+        }
+        return part;
     }
 
     /** Returns what was hit. */
     String apply(Path store, Optional<Path> backup) throws IOException {
-        Random random = new Random(choice);
-        List<Path> roots = rootsOf(item, store);
-        if (roots.isEmpty()) {
+        if (rootsOf(item, store).isEmpty()) {
             return "nothing";
         }
-        Path part = pick(roots, random);
-        while (item != COMMIT_LOG && !isDatabase(part) && !children(part).isEmpty() && random.nextInt(3) > 0) {
-            part = pick(children(part), random);
-        }
+        Random random = new Random(choice);
+        Path part = partOf(store, random);
         if (fault == Fault.TORN) {
             return tear(store, part, random);
         }

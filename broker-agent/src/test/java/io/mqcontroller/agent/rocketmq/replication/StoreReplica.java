@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.core.EpochHistory.Start;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -74,6 +75,9 @@ public final class StoreReplica implements AutoCloseable {
     private RecordingBroker broker;
     private Optional<StoreServices> services = Optional.empty();
     private long checkedUntil;
+    /** Its aged log ends here, and has no message of the tests' topic. */
+    private long agedUntil;
+
     private final StoreQueueHost host;
     private Consumer<AgentStoreConfig> settings = config -> {};
     private Consumer<DefaultMessageStore> afterLoad = loaded -> {};
@@ -107,6 +111,22 @@ public final class StoreReplica implements AutoCloseable {
     public StoreReplica with(Consumer<AgentStoreConfig> changes) {
         settings = changes;
         return this;
+    }
+
+    /** The aged store of a seed, for this class's files. */
+    static AgedStore aged(long seed) {
+        return AgedStore.draw(seed, FILE_BYTES, System.currentTimeMillis());
+    }
+
+    /** Writes the store with which this replica begins, in its present configuration. Returns the entries of its queues. */
+    List<AgedStore.Entry> beginWith(AgedStore aged) {
+        List<AgedStore.Entry> entries = new ArrayList<>();
+        aged.writeTo(MixAll.object2Properties(newConfig()), entries::add);
+        agedUntil = entries.stream()
+                .mapToLong(entry -> entry.position() + entry.size())
+                .max()
+                .orElseThrow();
+        return entries;
     }
 
     /** Runs at every later start, between the store's load and its start. */
@@ -155,7 +175,7 @@ public final class StoreReplica implements AutoCloseable {
         open(BrokerRole.SLAVE, -1);
     }
 
-    private StoreReplica open(BrokerRole role, long brokerId) throws Exception {
+    private AgentStoreConfig newConfig() {
         AgentStoreConfig config = new AgentStoreConfig();
         config.useAllInSync(false);
         // If it were heeded, no queue would be whole after a cut.
@@ -172,8 +192,13 @@ public final class StoreReplica implements AutoCloseable {
         config.setHaSendHeartbeatInterval(100);
         // So that tests with three replicas have both ways of confirming.
         config.setFlushDiskType(id == 3 ? FlushDiskType.SYNC_FLUSH : FlushDiskType.ASYNC_FLUSH);
-        config.setBrokerRole(role);
         settings.accept(config);
+        return config;
+    }
+
+    private StoreReplica open(BrokerRole role, long brokerId) throws Exception {
+        AgentStoreConfig config = newConfig();
+        config.setBrokerRole(role);
         if (config.isEnableRocksDBStore()) {
             disableCompactionFilter();
         }
@@ -351,7 +376,7 @@ public final class StoreReplica implements AutoCloseable {
         for (long at = ranges().begin(); at < ranges().end(); ) {
             long size = ranges().sizeAt(at);
             assertTrue(size >= 0, this + " has no message at " + at);
-            if (size > 0) {
+            if (size > 0 && at >= agedUntil) {
                 stored.add(at);
             }
             at += size > 0 ? size : FILE_BYTES - at % FILE_BYTES;

@@ -80,7 +80,8 @@ final class History {
         }
         metadata.writeTo(layout.root().resolve("config"));
         long now = store.nowMs();
-        FileSeries.writeLongs(layout.root().resolve("checkpoint"), now, now, now, 0, files.logEnd(), files.logEnd());
+        long confirmed = store.has(Trait.STALE_CONFIRM_OFFSET) ? logBegin : files.logEnd();
+        FileSeries.writeLongs(layout.root().resolve("checkpoint"), now, now, now, 0, confirmed, files.logEnd());
         if (store.has(Trait.MANY_EPOCHS)) {
             writeEpochs();
         }

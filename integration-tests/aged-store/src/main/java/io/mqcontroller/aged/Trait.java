@@ -14,6 +14,8 @@ public enum Trait {
     TRIMMED_LOG,
     /** Without it the store has no epoch file, as that of a broker outside controller mode. */
     MANY_EPOCHS,
+    /** An unmodified broker has used it last, and has not moved the stored confirm offset since the log's first file. */
+    STALE_CONFIRM_OFFSET,
     /** {@code cut-off} has two overwritten ranges, of which one has expired. */
     SAVED_RANGES,
     /** All messages of some queues have expired. Needs {@link #TRIMMED_LOG}. */

@@ -139,14 +139,19 @@ public final class Broker implements AutoCloseable {
     }
 
     public void start() {
-        past.ifPresent(this::writeStore);
-        past = Optional.empty();
+        prepareStore();
         Path configuration = writeConfiguration();
         process = ManagedProcess.start(
                 name,
                 folder,
                 host.command(kind.command(product, version, home(), jvmOptions, configuration)),
                 kind.environment(version, home(), jvmOptions));
+    }
+
+    /** Writes the store that it {@linkplain #beginWith begins with} now, which its first start does otherwise. */
+    public void prepareStore() {
+        past.ifPresent(this::writeStore);
+        past = Optional.empty();
     }
 
     private void writeStore(AgedStore aged) {

@@ -1,6 +1,7 @@
 package io.mqcontroller.it.reference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.EventRunner;
@@ -88,6 +89,12 @@ class AgedStoreIT {
                 "the copy reports its remaining time",
                 300,
                 () -> slave.hasLogged("is copying its master's commit log"));
+        String described = servers.await(
+                "mqctl shows the copy",
+                60,
+                () -> cluster.mqctl("group", "describe", servers.groupName()),
+                text -> text.contains("copying"));
+        assertFalse(described.contains("not connected"), described);
         servers.awaitAllInSync(600);
     }
 }

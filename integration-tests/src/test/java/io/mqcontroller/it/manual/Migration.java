@@ -37,6 +37,7 @@ final class Migration {
             replicas.set(machine, "minInSyncReplicas=1");
             steps.next("drain").run();
             steps.next("stop").on(machine).run();
+            steps.next("--pad-queues").on(machine).run();
             installation.useRocketMqsLauncher(machine);
             steps.next("start").on(machine).run();
             steps.next("group check").run();

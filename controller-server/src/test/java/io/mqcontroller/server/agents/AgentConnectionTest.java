@@ -42,6 +42,7 @@ import io.mqcontroller.proto.controller.PromoteLearner;
 import io.mqcontroller.proto.controller.RegisterRequest;
 import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.SlaveStatus;
+import io.mqcontroller.proto.controller.StartingBroker;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
 import io.mqcontroller.proto.frame.FrameDecoder;
@@ -316,6 +317,9 @@ class AgentConnectionTest {
                 request()
                         .setDrain(
                                 DrainRequest.newBuilder().setMachine("10.0.0.1").setDrained(true))
+                        .build(),
+                request()
+                        .setStarting(StartingBroker.newBuilder().setGroup(GROUP).setAddress("10.0.0.9:10911"))
                         .build());
     }
 
@@ -328,13 +332,14 @@ class AgentConnectionTest {
         for (ClientFrame frame : sound()) {
             ServerFrame answer = agent.call(frame);
             assertEquals(StatusCode.OK, answer.getStatus().getCode(), frame.toString());
-            assertTrue(answer.getKindCase() != ServerFrame.KindCase.KIND_NOT_SET, frame.toString());
+            assertEquals(
+                    frame.hasStarting(), answer.getKindCase() == ServerFrame.KindCase.KIND_NOT_SET, frame.toString());
             served.add(frame.getKindCase());
         }
         // A response, not a request: see TruncationRelayTest.
         served.add(ClientFrame.KindCase.TRUNCATION);
         assertEquals(EnumSet.allOf(ClientFrame.KindCase.class), served);
-        assertEquals(10, agent.service.calls.size());
+        assertEquals(11, agent.service.calls.size());
         ControllerService.Register register = (ControllerService.Register) agent.service.calls.get(2);
         assertTrue(register.agent());
     }

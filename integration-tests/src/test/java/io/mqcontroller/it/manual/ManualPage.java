@@ -25,7 +25,7 @@ public final class ManualPage {
     /** Tells a command from a key or an output. A program's name alone only mentions it. */
     private static final Pattern INLINE_COMMAND = Pattern.compile(
             "([A-Z_]+=\\S+ )*(mq\\w+|\\w+ctl|\\S*/\\S+|ansible-playbook|apt|cat|cd|ch(mod|own)|cp|curl|echo|export|grep|install|java|kill"
-                    + "|ln|mkdir|mv|rm|scp|sed|s?sh|sudo|tar|useradd) .+");
+                    + "|ln|mkdir|mv|rm|runuser|scp|sed|s?sh|sudo|tar|useradd) .+");
 
     private final Map<String, List<String>> procedures = new LinkedHashMap<>();
 

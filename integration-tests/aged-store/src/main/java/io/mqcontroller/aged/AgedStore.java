@@ -64,6 +64,11 @@ public record AgedStore(Set<Trait> traits, int queues, int messages, int message
         return with(rest);
     }
 
+    /** Has no pending message, which would count as a backlog for hours. */
+    public AgedStore settled() {
+        return without(Trait.RETRIED, Trait.TIMED, Trait.POPPED, Trait.TRANSACTIONAL);
+    }
+
     public boolean has(Trait trait) {
         return traits.contains(trait) && (trait != Trait.QUIET_QUEUES || has(Trait.TRIMMED_LOG));
     }

@@ -35,7 +35,8 @@ final class KeyIndex {
         } else if (next == 1) {
             file.putLong(0, storedMs).putLong(16, position);
         }
-        int hash = Math.max(0, Math.abs((topic + "#" + key).hashCode()));
+        int code = (topic + "#" + key).hashCode();
+        int hash = code == Integer.MIN_VALUE ? 0 : Math.abs(code);
         int slot = HEADER_BYTES + hash % slots * Integer.BYTES;
         int previous = file.getInt(slot);
         usedSlots += previous == 0 ? 1 : 0;

@@ -156,7 +156,8 @@ public final class Broker implements AutoCloseable {
 
     private void writeStore(AgedStore aged) {
         boolean inFiles = keys.getOrDefault("storeType", "default").equals("default")
-                && keys.getOrDefault("configManagerVersion", "v1").equals("v1");
+                && keys.getOrDefault("configManagerVersion", "v1").equals("v1")
+                && !keys.containsKey("enableDLegerCommitLog");
         if (inFiles
                 && !Files.exists(store().resolve("checkpoint"))
                 && commitLog().end() == 0) {

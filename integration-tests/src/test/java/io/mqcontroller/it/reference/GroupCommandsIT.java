@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
@@ -42,10 +43,12 @@ class GroupCommandsIT {
                 .longTimeouts()
                 .controllers(1)
                 .group("new")
+                .stores(AgedStore::settled)
                 .brokers(2)
                 .brokerKey("minInSyncReplicas", "1"));
         old = cluster.prepareUnmanagedGroup(TestCluster.of("old")
                 .group("old")
+                .stores(AgedStore::settled)
                 .brokers(1)
                 .brokerKey("timerWheelEnable", "true")
                 .brokerKey("timerFlushIntervalMs", "15000"));

@@ -31,6 +31,8 @@ final class AdminCommands {
     /** What each command printed, by step; with one controller of this kind, and all of Apache's of one release. */
     static Map<String, String> run(String release, ControllerKind kind) {
         try (TestCluster cluster = TestCluster.of("admin-" + kind.name().toLowerCase(Locale.ROOT))
+                        // The epochs of a store from before the controller differ by design.
+                        .emptyStores()
                         .kind(kind)
                         .version(release)
                         .controllers(1)

@@ -31,6 +31,8 @@ class LogComparisonIT extends ClusterScenario {
     private static final String REPAIRED = "this log is repaired: ";
 
     private Workload workload;
+    /** Offsets and file numbers count from here, where the test's messages begin. */
+    private long begin;
 
     LogComparisonIT() {
         super(TestCluster.of("compare")
@@ -44,6 +46,7 @@ class LogComparisonIT extends ClusterScenario {
     /** Messages that are read one by one in the end lie in the oldest file; then come some files of others. */
     @BeforeAll
     void write() {
+        begin = cluster.master().commitLog().end();
         workload = Workload.start(cluster);
         workload.awaitMore(200);
         ClientProcess.createTopic(
@@ -127,14 +130,18 @@ class LogComparisonIT extends ClusterScenario {
         return slave().commitLog().firstDifference(cluster.master().commitLog(), end);
     }
 
-    private static Path file(Broker broker, int number) {
-        return broker.store().resolve("commitlog").resolve(String.format("%020d", (long) number * FILE_BYTES));
+    private Path file(Broker broker, int number) {
+        return fileAt(broker, begin + (long) number * FILE_BYTES);
     }
 
-    private static void damage(Broker broker, long offset) throws IOException {
-        Path damaged = file(broker, (int) (offset / FILE_BYTES));
-        try (RandomAccessFile out = new RandomAccessFile(damaged.toFile(), "rw")) {
-            out.seek(offset % FILE_BYTES);
+    private static Path fileAt(Broker broker, long position) {
+        return broker.store().resolve("commitlog").resolve(String.format("%020d", position - position % FILE_BYTES));
+    }
+
+    private void damage(Broker broker, long offset) throws IOException {
+        try (RandomAccessFile out =
+                new RandomAccessFile(fileAt(broker, begin + offset).toFile(), "rw")) {
+            out.seek((begin + offset) % FILE_BYTES);
             out.write(new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
         }
     }

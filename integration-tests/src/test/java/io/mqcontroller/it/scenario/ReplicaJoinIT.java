@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
 import io.mqcontroller.it.client.ClientProcess;
@@ -37,6 +38,7 @@ class ReplicaJoinIT extends ClusterScenario {
                 .brokers(1)
                 .agents(1)
                 .controllerKey("preferredMasterHoldMillis", "2000")
+                .stores(AgedStore::settled)
                 // As brokers have it by default: a master then knows some answers only after long counting.
                 .brokerKey("timerWheelEnable", "true")
                 .brokerKey("mappedFileSizeCommitLog", Long.toString(COMMIT_LOG_FILE_BYTES)));
@@ -54,7 +56,7 @@ class ReplicaJoinIT extends ClusterScenario {
     @Order(1)
     void emptySlaveCopiesEverythingAndJoins() {
         Broker slave = join(Map.of(), "an empty slave");
-        assertEquals(0, slave.commitLog().start());
+        assertEquals(cluster.master().commitLog().start(), slave.commitLog().start());
     }
 
     /** Of those that are all alike nobody is preferred; this one is. */

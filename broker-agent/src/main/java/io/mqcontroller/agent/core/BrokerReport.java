@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param slaves of a master
  * @param switchProgress a number that rises while a role switch works through a backlog
  * @param mayWithhold whether this master can let former members stay electable now
+ * @param syncedOffset no write below it waits for this broker's own disk
  */
 public record BrokerReport(
         int lastEpoch,
@@ -27,7 +28,8 @@ public record BrokerReport(
         String unfit,
         List<SlaveProgress> slaves,
         long switchProgress,
-        boolean mayWithhold) {
+        boolean mayWithhold,
+        long syncedOffset) {
     public BrokerReport {
         Objects.requireNonNull(wantedAckRule, "wantedAckRule");
         Objects.requireNonNull(unfit, "unfit");

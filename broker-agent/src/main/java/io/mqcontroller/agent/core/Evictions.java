@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * <p>Any slave leaves when it has exited, or has been disconnected or behind its master for too long. With all-ack a straggler leaves
  * much sooner, whether it delays the commit log or the broker metadata. It is measured against the other members, not against the
  * master, so a slow or isolated master finds no straggler, and enough members always remain. A member in another zone is also measured
- * against the best such member, so one of those remains.
+ * against the best such member, so one of those remains. With a minimum of one, any slave also leaves when it is {@linkplain LateSlaves late}.
  *
  * <p>A master that reaches too few slaves, although the controllers receive their heartbeats, is isolated. It evicts none of them,
  * because only a member can replace it.
@@ -34,6 +34,7 @@ final class Evictions {
 
     private final SharedState shared;
     private final long limitMs;
+    private final LateSlaves late;
     private final SortedMap<Long, SlaveWatch> watches = new TreeMap<>();
     private final SortedMap<Long, Straggling> straggling = new TreeMap<>();
 
@@ -54,6 +55,7 @@ final class Evictions {
     Evictions(SharedState shared) {
         this.shared = shared;
         limitMs = shared.settings.get(AgentKeys.STRAGGLER_MS);
+        late = new LateSlaves(shared, limitMs);
         observedMs = shared.nowMs;
     }
 
@@ -97,6 +99,7 @@ final class Evictions {
         if (shared.nowMs - observedMs > limitMs / SAMPLES_PER_LIMIT + LATE_SAMPLE_MS) {
             // This process was held up, so a confirmation may be waiting in a socket.
             straggling.values().forEach(slave -> slave.restartMeasurement(shared.nowMs));
+            late.restartMeasurement();
         }
         long target = evictsStragglers()
                 ? CommitRule.offsetWithCopies(floor(), shared.report.maxOffset(), offsetsOf(members))
@@ -106,6 +109,7 @@ final class Evictions {
         long usualLagMs = evictsStragglers() ? metadataLagOfBest(floor() - 1, members) : Long.MAX_VALUE;
         measureOverload();
         long remoteLagMs = Math.max(usualLagMs, metadataLagOfBest(1, remote));
+        watches.forEach(late::observe);
         watches.forEach((id, watch) -> {
             boolean isRemote = remote.contains(id);
             straggling(id)
@@ -185,7 +189,7 @@ final class Evictions {
             return Long.MAX_VALUE;
         }
         boolean immediately = watch.isConnected()
-                ? straggling(slave).isOverdue(observedMs)
+                ? straggling(slave).isOverdue(observedMs) || late.isOverdue(slave, observedMs)
                 : straggling(slave).lags() || !shared.isAlive(slave);
         return immediately ? SharedState.NEVER : watch.leaveDueMs(shared.settings);
     }
@@ -197,14 +201,23 @@ final class Evictions {
                     Kind.SYNC_STATE_SET,
                     "replica " + slave + " has lagged behind the other slaves for " + limitMs
                             + " ms (haStragglerMillis); it rejoins after a back-off");
+        } else if (watch(slave).isConnected() && late.isOverdue(slave, observedMs)) {
+            late.onEvicted(slave);
+            shared.actions.note(
+                    Kind.SYNC_STATE_SET,
+                    "replica " + slave
+                            + " would make sends miss their deadline, and minInSyncReplicas=1 allows sends without it; it rejoins after a back-off");
         }
     }
 
-    /** A back-off is waived while the members alone cannot keep the group writable and redundant. */
+    /** A straggler's back-off is waived while the members alone cannot keep the group writable and redundant. */
     boolean backsOff(long slave) {
         long replicating =
                 members.stream().filter(id -> replicates(id, limitMs)).count();
-        return straggling(slave).backsOff(shared.nowMs) && replicating + 1 >= floor() && !replacesLastRemote(slave);
+        return late.backsOff(slave)
+                || (straggling(slave).backsOff(shared.nowMs)
+                        && replicating + 1 >= floor()
+                        && !replacesLastRemote(slave));
     }
 
     private boolean replacesLastRemote(long slave) {
@@ -222,7 +235,7 @@ final class Evictions {
 
     /** When the slaves must be compared again. */
     long sampleDueMs() {
-        return evictsStragglers() && watches.size() >= floor()
+        return evictsStragglers() && watches.size() >= (late.applies() ? 1 : floor())
                 ? observedMs + limitMs / SAMPLES_PER_LIMIT
                 : Long.MAX_VALUE;
     }

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.core;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Measures how long one slave has lacked what the other slaves have, and the back-off that follows its eviction. */
+/** Measures how long one slave has lacked what enough other members have, and the back-off that follows its eviction. */
 @NullMarked
 final class Straggling {
     private static final long MIN_BACKOFF_MS = 5_000;

@@ -324,6 +324,11 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     }
 
     @Override
+    public long syncedOffset() {
+        return store.isSyncDiskFlush() ? store.getFlushedWhere() : Long.MAX_VALUE;
+    }
+
+    @Override
     public boolean mayWithhold() {
         return store.isSyncDiskFlush() && replication.withholding().isAllowed();
     }

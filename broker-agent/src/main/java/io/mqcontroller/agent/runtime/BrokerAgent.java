@@ -288,7 +288,8 @@ public final class BrokerAgent {
                 probe.unfit(),
                 slaves,
                 replica.switchProgress(),
-                replica.mayWithhold());
+                replica.mayWithhold(),
+                replica.syncedOffset());
     }
 
     static ScheduledExecutorService singleThread(String name) {

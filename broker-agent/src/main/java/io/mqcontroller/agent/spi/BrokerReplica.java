@@ -177,6 +177,11 @@ public interface BrokerReplica {
         return 0;
     }
 
+    /** The offset below which no write waits for this broker's own disk. From any thread, and without touching the disk. */
+    default long syncedOffset() {
+        return Long.MAX_VALUE;
+    }
+
     /**
      * Whether {@link #becomeMaster} can take a SyncStateSet with slaves that have not connected yet. They may lack the end of the log, so
      * consumers must not read it before the first permit. From any thread.

@@ -29,6 +29,7 @@ final class AgentHarness {
     AckRule wanted = AckRule.ALL_IN_SYNC;
     int minimum = 1;
     long switchProgress;
+    long syncedOffset = Long.MAX_VALUE;
     boolean mayWithhold;
     String unfit = "";
     List<SlaveProgress> slaves = List.of();
@@ -75,7 +76,17 @@ final class AgentHarness {
 
     BrokerReport report() {
         return new BrokerReport(
-                lastEpoch, maxOffset, confirmOffset, 0, wanted, minimum, unfit, slaves, switchProgress, mayWithhold);
+                lastEpoch,
+                maxOffset,
+                confirmOffset,
+                0,
+                wanted,
+                minimum,
+                unfit,
+                slaves,
+                switchProgress,
+                mayWithhold,
+                syncedOffset);
     }
 
     AgentHarness tick() {

@@ -70,11 +70,59 @@ class EvictionsTest {
     }
 
     @Test
-    void theLastSlaveHasTheFullTimeEvenWithAMinimumOfOne() {
-        agent.minimum = 1;
-        write(500, 2);
-        assertEquals(ids(1, 2), write(14_900));
+    void withAMinimumOfOneTheLastSlaveLeavesBeforeASendFails() {
+        becomePair();
+        assertEquals(ids(1, 2), write(1_900));
         assertEquals(ids(1), write(200));
+    }
+
+    @Test
+    void theLastSlaveLeavesLikeAStragglerIfTheControllersFindItDead() {
+        becomePair();
+        GroupView view = view(1, 5, 9, 1, 2);
+        agent.push(new GroupView(
+                1,
+                5,
+                view.syncStateSet(),
+                view.replicas().stream()
+                        .map(one -> new ReplicaView(
+                                one.brokerId(), one.address(), one.haAddress(), one.brokerId() == 1, true))
+                        .toList()));
+        assertEquals(ids(1, 2), write(3_000, 2), "it still confirms");
+        assertEquals(ids(1), write(500));
+    }
+
+    @Test
+    void theLastSlaveIsNotBlamedForWhatItsMasterHasNotSynced() {
+        becomePair();
+        agent.syncedOffset = agent.maxOffset;
+        assertEquals(ids(1, 2), write(10_000));
+    }
+
+    @Test
+    void theLastSlaveReturnsOnlyAfterItHasKeptUp() {
+        becomePair();
+        write(2_100);
+        for (int pause = 0; pause < 3; pause++) {
+            assertEquals(ids(1), write(2_000, 2));
+assertEquals(ids(1), write(2_100));
+        }
+        assertEquals(ids(1), write(4_800, 2));
+        assertEquals(ids(1, 2), write(400, 2));
+    }
+
+    @Test
+    void theLastSlaveReturnsAtOnceIfTheMinimumIsRaised() {
+        becomePair();
+        write(2_100);
+        agent.minimum = 2;
+        assertEquals(ids(1, 2), write(100, 2));
+    }
+
+    private void becomePair() {
+        agent.minimum = 1;
+        agent.slaves = List.of(slave(2, agent.maxOffset));
+        agent.push(view(1, 5, 9, 1, 2)).tick();
     }
 
     @Test

@@ -112,6 +112,7 @@ class SyncStateSetKeeperTest {
 
     @Test
     void slaveThatIsBehindForTooLongLeavesAndCountsUntilItHasLeft() {
+agent.wanted = AckRule.WEAKER;
         agent.master(1, 2);
         agent.lease(2_000);
         agent.slaves = List.of(slave(2, 100));

@@ -49,6 +49,15 @@ final class EvictionMutants {
                 Reflection.setField(Reflection.field(Reflection.field(agent, "keeper"), "former"), "offered", false));
     }
 
+    /** The last slave of a group stays for {@code haMaxTimeSlaveNotCatchup}. */
+    static AgentInterference waitsForLateSlaves() {
+        return beforeEachStep((agent, nowMs) -> late(agent).clear());
+    }
+
+    static AgentInterference noBackoffForLateSlaves() {
+        return beforeEachStep((agent, nowMs) -> late(agent).values().forEach(EvictionMutants::forgetBackoff));
+    }
+
     static AgentInterference noBackoff() {
         return beforeEachStep((agent, nowMs) -> straggling(agent).values().forEach(EvictionMutants::forgetBackoff));
     }
@@ -125,6 +134,10 @@ final class EvictionMutants {
 
     private static Map<?, ?> straggling(AgentCore agent) {
         return (Map<?, ?>) Reflection.field(evictions(agent), "straggling");
+    }
+
+    private static Map<?, ?> late(AgentCore agent) {
+        return (Map<?, ?>) Reflection.field(Reflection.field(evictions(agent), "late"), "slaves");
     }
 
     private static boolean backsOff(Object slave, long nowMs) {

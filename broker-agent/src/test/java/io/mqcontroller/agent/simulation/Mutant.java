@@ -110,6 +110,11 @@ enum Mutant implements Mutation {
     READMITTED_WITHOUT_BACKOFF(EvictionMutants::noBackoff, Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS_REPEATEDLY)),
     BACKOFF_DOES_NOT_GROW(EvictionMutants::constantBackoff, Scenario.of(ReplicationFaults.Kind.SLAVE_HANGS_REPEATEDLY)),
     BACKOFF_NEVER_WAIVED(EvictionMutants::backoffNeverWaived, Scenario.of(ReplicationFaults.Kind.SLAVES_HANG_IN_TURN)),
+    LATE_SLAVE_IS_WAITED_FOR(
+            EvictionMutants::waitsForLateSlaves, Scenario.of(ReplicationFaults.Kind.PAIR_HAS_A_SLOW_SLAVE)),
+    LATE_SLAVE_FLAPS(
+            EvictionMutants::noBackoffForLateSlaves,
+            Scenario.of(ReplicationFaults.Kind.PAIR_HAS_A_SLAVE_THAT_HANGS_REPEATEDLY)),
     DEAD_SLAVE_IS_WAITED_FOR(EvictionMutants::allSeemAlive, Scenario.of(ReplicationFaults.Kind.BOTH_SLAVES_DIE)),
     REJECTED_JOIN_RETRIED_LATE(EvictionMutants::retriesJoinsLate, Scenario.of(ReplicationFaults.Kind.JOIN_IS_REJECTED)),
     ISOLATED_MASTER_EVICTS_ITS_SLAVES(

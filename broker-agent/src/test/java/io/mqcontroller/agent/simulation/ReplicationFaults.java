@@ -35,7 +35,13 @@ final class ReplicationFaults {
     /** The wait in which the controllers would find hung slaves dead, an election, and a join. */
     private static final long REPLACEMENT_MS = 9_000;
 
-    /** The kinds of faults. */
+    /** When the sends of a default client fail. */
+    private static final long SEND_DEADLINE_MS = 2_500;
+
+    /** What a lost machine may cost a group of two. */
+    private static final long LOST_MACHINE_MS = 5_000;
+
+    /** The kinds of faults. A pair is a group of two replicas with a minimum of one. */
     enum Kind {
         SLAVE_HANGS,
         SLAVE_IS_PARTITIONED,
@@ -62,7 +68,14 @@ final class ReplicationFaults {
         KEPT_MEMBER_IS_KILLED,
         WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS,
         ONLY_THE_SLAVES_RETURN,
-        ONLY_THE_OLD_MASTER_IS_REACHABLE
+        ONLY_THE_OLD_MASTER_IS_REACHABLE,
+        PAIR_LOSES_ITS_SLAVE,
+        PAIR_LOSES_ITS_SLAVE_AND_THE_LEADER,
+        PAIR_LOSES_ITS_MASTER_AND_THE_LEADER,
+        PAIR_HAS_A_SLOW_SLAVE,
+        PAIR_HAS_A_SLAVE_THAT_HANGS_REPEATEDLY,
+        PAIR_HAS_A_SLAVE_WITHOUT_CONTROLLERS,
+        PAIR_HAS_A_MASTER_THAT_STUTTERS
     }
 
     private final Simulation simulation;
@@ -83,12 +96,12 @@ final class ReplicationFaults {
                 .orElseThrow();
         slaves = simulation.brokers().stream().filter(SimBroker::isSlave).toList();
         int index = chance.below(2);
-        first = slaves.get(index);
-        second = slaves.get(1 - index);
+        first = slaves.get(index % slaves.size());
+        second = slaves.get((1 - index) % slaves.size());
     }
 
     static Plan plan(Kind kind) {
-        int replicas = kind == Kind.TWO_OF_THREE_SLAVES_HANG ? 4 : 3;
+        int replicas = kind == Kind.TWO_OF_THREE_SLAVES_HANG ? 4 : kind.name().startsWith("PAIR") ? 2 : 3;
         return Plan.quiet(true, 300).withMinimum(replicas, replicas - 1, 0);
     }
 
@@ -133,7 +146,35 @@ final class ReplicationFaults {
             case WINNER_DIES_BEFORE_ITS_MEMBER_CONNECTS -> killWinnerWithItsFirstLease();
             case ONLY_THE_SLAVES_RETURN -> loseLoneMaster();
             case ONLY_THE_OLD_MASTER_IS_REACHABLE -> failOverToAnUnreachableSlave();
+            case PAIR_LOSES_ITS_SLAVE -> failLastSlave(() -> faults.partition(first, UNTIL_HEALED_US));
+            case PAIR_LOSES_ITS_SLAVE_AND_THE_LEADER -> loseMachine(first, master);
+            case PAIR_LOSES_ITS_MASTER_AND_THE_LEADER -> loseMachine(master, first);
+            case PAIR_HAS_A_SLOW_SLAVE -> failLastSlave(this::slowDownLastSlave);
+            case PAIR_HAS_A_SLAVE_THAT_HANGS_REPEATEDLY -> failLastSlave(this::hangAgainAfterReadmission);
+            case PAIR_HAS_A_SLAVE_WITHOUT_CONTROLLERS -> {
+                require(new HealthySlavesStay(slaves));
+                faults.cut(first, List.copyOf(simulation.controllers()), true, true, 8_000_000);
+            }
+            case PAIR_HAS_A_MASTER_THAT_STUTTERS -> pauseMasterBriefly();
         }
+    }
+
+    private void failLastSlave(Runnable fault) {
+        require(new WritesSucceedInTime(master, SEND_DEADLINE_MS, simulation::virtualMs));
+        fault.run();
+    }
+
+    private void slowDownLastSlave() {
+        require(new StragglerBacksOff(first, simulation::virtualMs));
+        simulation.network().slowDown(master, first, chance.between(1_300_000, 2_000_000));
+    }
+
+    /** A machine without power closes no connection. */
+    private void loseMachine(SimBroker lost, SimBroker survivor) {
+        leader().pause();
+        lost.pause();
+        // Confirmations that are on their way still arrive.
+        after(100, () -> require(new WritesResume(List.of(survivor), LOST_MACHINE_MS - 100, simulation::virtualMs)));
     }
 
     /** Plays the fault when heartbeats have spread the zones. */

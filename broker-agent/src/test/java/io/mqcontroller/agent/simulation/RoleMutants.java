@@ -127,7 +127,8 @@ final class RoleMutants {
                 report.unfit(),
                 slaves,
                 report.switchProgress(),
-                report.mayWithhold());
+                report.mayWithhold(),
+                report.syncedOffset());
     }
 
     /** The broker is not fenced when its role is given away. */

@@ -411,7 +411,8 @@ final class SimBroker extends SimProcess implements Broker {
                 unfit,
                 isMaster() ? replication.progress() : List.of(),
                 0,
-                !changesMetadata);
+                !changesMetadata,
+                Long.MAX_VALUE);
     }
 
     /** As its agent tells the leader. No client consumes anything, so all that has not expired is backlog. */

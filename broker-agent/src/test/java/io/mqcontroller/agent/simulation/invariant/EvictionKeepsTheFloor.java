@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.simulation.invariant;
 
+import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.SyncStateSet;
@@ -14,11 +15,13 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks that the eviction of a straggler leaves {@code max(2, minInSyncReplicas)} members. A straggler is a connected slave that had
- * the whole log less than {@code haMaxTimeSlaveNotCatchup} ago.
+ * the whole log less than {@code haMaxTimeSlaveNotCatchup} ago, or {@code haStragglerMillis} ago if all-ack has a minimum of one.
  */
 @NullMarked
 public final class EvictionKeepsTheFloor implements Invariant {
-    private final int floor;
+    private static final long STRAGGLER_MS = 400;
+
+    private final int minimum;
     private final long notCaughtUpMs;
     private final Map<String, Master> masters = new HashMap<>();
 
@@ -30,10 +33,11 @@ public final class EvictionKeepsTheFloor implements Invariant {
         SyncStateSet confirmed = SyncStateSet.of(-1, List.of());
         List<SlaveProgress> slaves = List.of();
         long nowMs;
+        boolean mayEvictAll;
     }
 
     public EvictionKeepsTheFloor(int minimum, long notCaughtUpMs) {
-        this.floor = Math.max(2, minimum);
+        this.minimum = minimum;
         this.notCaughtUpMs = notCaughtUpMs;
     }
 
@@ -47,6 +51,7 @@ public final class EvictionKeepsTheFloor implements Invariant {
         Master master = of(broker);
         master.slaves = report.slaves();
         master.nowMs = ownMs;
+        master.mayEvictAll = minimum == 1 && report.wantedAckRule() == AckRule.ALL_IN_SYNC;
         for (SlaveProgress slave : report.slaves()) {
             if (slave.ackOffset() > report.maxOffset()) {
                 master.diverged.add(slave.brokerId());
@@ -69,14 +74,14 @@ public final class EvictionKeepsTheFloor implements Invariant {
     public void onSetAsked(Broker broker, SortedSet<Long> set) {
         Master master = of(broker);
         // A request with an unknown outcome is repeated even if the slave has recovered.
-        if (!master.asked.add(Set.copyOf(set)) || set.size() >= floor) {
+        if (!master.asked.add(Set.copyOf(set)) || set.size() >= Math.max(2, minimum)) {
             return;
         }
         for (SlaveProgress slave : master.slaves) {
             long id = slave.brokerId();
             boolean leaves = master.confirmed.members().contains(id) && !set.contains(id);
-            boolean recentlyCaughtUp =
-                    master.caughtUpMs.getOrDefault(id, Long.MIN_VALUE) > master.nowMs - notCaughtUpMs;
+            boolean recentlyCaughtUp = master.caughtUpMs.getOrDefault(id, Long.MIN_VALUE)
+                    > master.nowMs - (master.mayEvictAll ? STRAGGLER_MS : notCaughtUpMs);
             if (leaves && slave.connected() && recentlyCaughtUp && !master.diverged.contains(id)) {
                 throw new InvariantViolation(
                         getClass(), broker.name() + " evicts the straggler " + id + ", which leaves only " + set);

@@ -55,9 +55,16 @@ class InPlaceUpgradeIT extends UpgradeScenario {
         oldSlave.process().terminate(60);
         oldMaster.process().terminate(60);
         var told = mqctl("upgrade", "check", conf("master"), conf("slave"), "--new", ready.toString());
-        assertTrue(told.output().contains("both commit logs end at") && told.exitCode() < 4, told::toString);
+        // A master appends an open transaction again at each check, also after its slave has stopped.
+        boolean masterIsAhead = told.output().contains("start " + conf("master") + " first");
+        assertTrue(
+                masterIsAhead || (told.output().contains("both commit logs end at") && told.exitCode() < 4),
+                told::toString);
 
         Broker master = withAgent("master");
+        if (masterIsAhead) {
+            group(view -> view.master().isPresent());
+        }
         Broker slave = withAgent("slave");
         group(view -> view.inSync().equals(Set.of(1L, 2L)));
         flowsAgain();

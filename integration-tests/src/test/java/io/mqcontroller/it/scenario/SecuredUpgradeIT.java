@@ -3,6 +3,8 @@ package io.mqcontroller.it.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ReferenceCluster;
 import io.mqcontroller.it.application.ShortTimers;
@@ -38,12 +40,19 @@ class SecuredUpgradeIT {
 
     private TestCluster cluster;
 
+    /** 0.6.0 fails to start on a store with an expired first file, a pending retry and a saved range. */
+    private static AgedStore forPreviousRelease(AgedStore aged) {
+        return aged.without(Trait.EXPIRED_FIRST_FILE);
+    }
+
     /** Each build hands over to the other twice: with a third replica of the successor's build, and with one of its own. */
     @Test
     @Tag("exclusive")
     void aGroupOfBothBuildsSwitchesOverInBothDirections() {
-        TestCluster.Builder builder =
-                ReferenceCluster.recommended().controllers(1).longTimeouts();
+        TestCluster.Builder builder = ReferenceCluster.recommended()
+                .controllers(1)
+                .longTimeouts()
+                .stores(SecuredUpgradeIT::forPreviousRelease);
         try (ReferenceCluster mixed = ReferenceCluster.startSecured(builder, secured -> {
                     secured.servers().brokers().get(0).use(PREVIOUS);
                     secured.servers().heal();
@@ -95,6 +104,7 @@ class SecuredUpgradeIT {
     @Test
     void noElectionHappensThatNobodyAskedFor() throws IOException {
         try (TestCluster prepared = TestCluster.of("secured-upgrade")
+                .stores(SecuredUpgradeIT::forPreviousRelease)
                 .longTimeouts()
                 .version("5.5.0")
                 .agents(2)

@@ -40,6 +40,7 @@ class RollCommandTest {
     private volatile boolean historyFails;
     private volatile boolean masterIsStuck;
     private volatile boolean restartedSlavesLag;
+    private volatile boolean restartsForbidWrites;
     private final CtlHarness ctl = new CtlHarness(this::answer);
 
     @AfterEach
@@ -51,6 +52,9 @@ class RollCommandTest {
         for (ReplicaDetails.Builder replica : group.getReplicasBuilderList()) {
             if (restarted("h" + replica.getBrokerId())) {
                 replica.setRegisteredMs(1).setConnectedToMaster(!restartedSlavesLag);
+                if (restartsForbidWrites && replica.getBrokerId() != group.getMaster()) {
+                    forbidWrites(replica);
+                }
             }
         }
         if (request.getOperator().hasEvents()) {
@@ -107,6 +111,35 @@ class RollCommandTest {
         roll(0, mkdir(), "--dry-run");
         roll(0, mkdir(), "--yes", "[3/3] h1: done");
         ctl.expect(1, "group check");
+    }
+
+    @Test
+    void rollsASettingThatMakesEachReplicaReadOnly() {
+        restartsForbidWrites = true;
+        masterIsStuck = true;
+        roll(0, mkdir(), "--yes --no-balance --wait 2s", "[3/3] h1: done");
+        assertEquals(List.of("h2", "h3", "h1"), undrained);
+    }
+
+    @Test
+    void theLastWritableReplicaIsRestartedOnlyIfThatIsKnownToStopWrites() {
+        group.getReplicasBuilderList().stream().skip(1).forEach(this::forbidWrites);
+        masterIsStuck = true;
+        roll(
+                4,
+                mkdir(),
+                "--yes --wait 2s",
+                "the brokerPermission of its other replicas forbids them",
+                "--allow-downtime");
+        roll(0, mkdir(), "--yes --no-balance --allow-downtime --wait 2s", "[3/3] h1: done");
+    }
+
+    private void forbidWrites(ReplicaDetails.Builder replica) {
+        replica.setUnfit("the brokerPermission of replica " + replica.getBrokerId() + " forbids writes");
+        if (group.getReplicasList().stream().skip(1).noneMatch(slave -> slave.getUnfit()
+                .isEmpty())) {
+            group.getAssessmentBuilder().setAcceptsWrites(true).clearProblems().addProblems("NO_OTHER_IN_SYNC");
+        }
     }
 
     @Test

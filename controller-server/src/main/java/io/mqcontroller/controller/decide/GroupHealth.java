@@ -27,7 +27,7 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
         if (group.isMaster(id)) {
             return Optional.empty();
         } else if (own.readOnly() && !members().map(facts).allMatch(HealthFacts::readOnly)) {
-            return Optional.of("the brokerPermission of replica " + id + " forbids writes");
+            return Optional.of(readOnly(id));
         } else if (own.slowDisk() && members().anyMatch(other -> isMuchFaster(other, id))) {
             return Optional.of(slowDisk(id));
         } else if (own.noRoute()
@@ -112,6 +112,11 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
         return facts.apply(witness).failedChecks().stream()
                 .filter(check -> check.replica().equals(target))
                 .map(check -> check.text(witness));
+    }
+
+    /** The obstacle of a slave that an operator has closed for writes. */
+    public static String readOnly(BrokerId id) {
+        return "the brokerPermission of replica " + id + " forbids writes";
     }
 
     private static String slowDisk(BrokerId id) {

@@ -1,5 +1,7 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.controller.decide.GroupHealth;
+import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
@@ -17,9 +19,13 @@ import java.util.function.Predicate;
  *
  * @param maxAge of a heartbeat, and of the moment when a slave was last caught up
  * @param maxBehind the maximum lag of a slave, in messages
+ * @param acceptsReadOnly whether a slave counts as a successor although its {@code brokerPermission} forbids writes
  */
-public record GroupCheck(Duration maxAge, long maxBehind) {
-    public static final GroupCheck DEFAULT = new GroupCheck(Duration.ofSeconds(5), 1000);
+public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnly) {
+    public static final GroupCheck DEFAULT = new GroupCheck(Duration.ofSeconds(5), 1000, false);
+
+    /** A roll may be the way in which an operator closes a group. */
+    public static final GroupCheck OF_ROLL = new GroupCheck(DEFAULT.maxAge, DEFAULT.maxBehind, true);
 
     /** An operator's choice, which hinders neither replication nor a switchover. */
     static final String READ_ONLY = "MASTER_READ_ONLY";
@@ -60,6 +66,11 @@ public record GroupCheck(Duration maxAge, long maxBehind) {
         return troubles;
     }
 
+    /** Whether the replica is a sound slave that would reject sends as master, unlike another member. */
+    public static boolean isReadOnlySlave(ReplicaDetails replica) {
+        return replica.getUnfit().equals(GroupHealth.readOnly(new BrokerId(replica.getBrokerId())));
+    }
+
     /** The first thing that is wrong with it: the others follow from that, as a rule. */
     private String troubleOf(GroupDetails group, ReplicaDetails replica) {
         if (replica.getSilentMs() < 0) {
@@ -88,7 +99,9 @@ public record GroupCheck(Duration maxAge, long maxBehind) {
         if (!inPlace) {
             return "is not in the SyncStateSet, so it cannot take over";
         }
-        boolean unfit = GroupReports.lacksSuccessor(group) && !replica.getLearner();
+        boolean unfit = GroupReports.lacksSuccessor(group)
+                && !replica.getLearner()
+                && !(acceptsReadOnly && group.getReplicasList().stream().anyMatch(GroupCheck::isReadOnlySlave));
         return unfit ? "is unfit to take over, and no other slave is fit; see mqctl group describe" : "";
     }
 }

@@ -120,7 +120,8 @@ public final class GroupCheckCommand extends SessionCommand {
     }
 
     private List<String> troublesOf(GroupDetails group) {
-        List<String> troubles = new ArrayList<>(new GroupCheck(maxAge, maxBehind).troublesOf(group, replica -> true));
+        List<String> troubles =
+                new ArrayList<>(new GroupCheck(maxAge, maxBehind, false).troublesOf(group, replica -> true));
         // These do not hold up a roll or a rebuild, which may be their remedy, or the reason for a closed route.
         GroupProblem problem = GroupReports.replicaProblem(group);
         if (List.of("SENDS_FAIL", "NO_ROUTE", GroupCheck.READ_ONLY).contains(problem.getCode())) {

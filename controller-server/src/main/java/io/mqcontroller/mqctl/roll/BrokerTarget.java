@@ -127,11 +127,28 @@ final class BrokerTarget implements RollTarget {
         return planned.stream()
                 .map(Replica::group)
                 .distinct()
-                .filter(group -> !others(group).hasMinimum())
-                .map(group -> Groups.name(group.getGroup()) + " would reject writes: it needs "
-                        + Plural.count(others(group).required(), "in-sync replica") + ", and would have "
-                        + remaining(group))
+                .flatMap(group ->
+                        whyNoWrites(group)
+                                .map(why -> Groups.name(group.getGroup()) + " would reject writes: " + why)
+                                .stream())
                 .toList();
+    }
+
+    private Optional<String> whyNoWrites(GroupDetails group) {
+        if (!others(group).hasMinimum()) {
+            return Optional.of("it needs " + Plural.count(others(group).required(), "in-sync replica")
+                    + ", and would have " + remaining(group));
+        }
+        return areOthersReadOnly(group)
+                ? Optional.of("the brokerPermission of its other replicas forbids them")
+                : Optional.empty();
+    }
+
+    /** No switchover goes to such a replica, so the master keeps its role until it stops. */
+    private boolean areOthersReadOnly(GroupDetails group) {
+        return group.getReplicasList().stream()
+                .filter(replica -> !replica.getLearner() && !includes(group, replica))
+                .allMatch(GroupCheck::isReadOnlySlave);
     }
 
     /** Counts replicas that are down as well, because the roll waits for them before this step. */
@@ -160,7 +177,7 @@ final class BrokerTarget implements RollTarget {
     }
 
     private static Stream<String> troubles(GroupDetails group, Predicate<ReplicaDetails> selected) {
-        return GroupCheck.DEFAULT.troublesOf(group, selected).stream()
+        return GroupCheck.OF_ROLL.troublesOf(group, selected).stream()
                 .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);
     }
 
@@ -177,7 +194,7 @@ final class BrokerTarget implements RollTarget {
         Predicate<ReplicaDetails> others = replica -> !includes(group, replica);
         if (!others(group).hasMinimum()
                 && group.getAssessment().getProblemsList().contains("TOO_FEW_IN_SYNC")) {
-            return GroupCheck.DEFAULT.troublesOfReplicas(group, others).stream()
+            return GroupCheck.OF_ROLL.troublesOfReplicas(group, others).stream()
                     .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);
         }
         return troubles(group, others);
@@ -192,7 +209,7 @@ final class BrokerTarget implements RollTarget {
                 .toList()) {
             drainedAMaster |= replica.isMaster();
             for (DrainedReplica drained : setDrained(replica, true).getReplicasList()) {
-                if (drained.getMaster() && remaining(replica.group()) > 0) {
+                if (drained.getMaster() && !areOthersReadOnly(replica.group())) {
                     held = Optional.of(replica.name() + " is still master"
                             + (drained.getHindrance().isEmpty() ? "" : ": " + drained.getHindrance()));
                 }
@@ -246,7 +263,8 @@ final class BrokerTarget implements RollTarget {
         List<GroupDetails> groups = groups();
         Stream<String> unfit = ownAmong(groups)
                 .filter(replica -> !replica.details().getLearner()
-                        && !replica.details().getUnfit().isEmpty())
+                        && !replica.details().getUnfit().isEmpty()
+                        && !GroupCheck.isReadOnlySlave(replica.details()))
                 .map(replica -> replica.name() + " is unfit to be master: "
                         + replica.details().getUnfit());
         return Stream.concat(groups.stream().flatMap(group -> troubles(group, replica -> true)), unfit)

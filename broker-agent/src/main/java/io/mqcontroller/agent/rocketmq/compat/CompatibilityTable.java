@@ -53,6 +53,8 @@ public final class CompatibilityTable {
     /** The names of the light message queues of Lite topics begin with this. */
     static final String LITE_QUEUE_PREFIX = "%LMQ%$";
 
+    static final String LOCK_LIFETIME_PROPERTY = "rocketmq.broker.rebalance.lockMaxLiveTime";
+
     private static final String STORE = "store/DefaultMessageStore";
     private static final String HA_SERVICE = "store/ha/autoswitch/AutoSwitchHAService";
     private static final String HA_CLIENT = "store/ha/autoswitch/AutoSwitchHAClient";
@@ -495,6 +497,7 @@ public final class CompatibilityTable {
                     .onlyWith(Trait.OPTIONAL_CODEC_THREADS),
             mentions("common/BrokerConfig", "the key", "appendCkAsync").onlyWith(Trait.ASYNCHRONOUS_POP_CHECKPOINTS),
             mentions(STORE, "the runtime value", "commitLogMinOffset", "commitLogMaxOffset"),
+            mentions(LOCKS, "the lifetime of locks", LOCK_LIFETIME_PROPERTY, "60000"),
             mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),

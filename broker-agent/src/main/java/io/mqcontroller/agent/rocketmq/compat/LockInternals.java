@@ -12,6 +12,11 @@ import org.jspecify.annotations.NullMarked;
 public final class LockInternals {
     private LockInternals() {}
 
+    /** After which RocketMQ lets a lock expire. */
+    public static long lifetimeMs() {
+        return Long.getLong(CompatibilityTable.LOCK_LIFETIME_PROPERTY, 60_000);
+    }
+
     /** By consumer group, including expired locks. */
     @SuppressWarnings("unchecked") // The generic type of a hidden field.
     public static Map<String, Map<MessageQueue, ?>> locks(RebalanceLockManager manager) {

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.order;
 
 import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
 import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
+import io.mqcontroller.agent.rocketmq.compat.LockInternals;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.ReplicatedTable;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,6 +28,7 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.KeyBuilder;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -34,6 +37,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.BatchAck;
 import org.apache.rocketmq.remoting.protocol.body.BatchAckMessageRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchRequestBody;
+import org.apache.rocketmq.remoting.protocol.body.LockBatchResponseBody;
 import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -48,23 +52,22 @@ public final class ConsumerClaims implements ReplicatedState {
     private final Map<StandbyTable, ReplicatedTable> tables = new LinkedHashMap<>();
     private final QueueLockTable locks;
     private final LockAgeTable lockAges;
+    private final LockRenewals renewals;
     private final FifoTable fifo;
     private final SubscriptionTable subscriptions;
     private final Optional<FifoTable> liteFifo;
     private final Optional<LiteSubscriptionTable> liteSubscriptions;
 
     /** @param keys finds the changed entries from the body of the response */
-    private record Change(List<StandbyTable> tables, Function<byte[], List<String>> keys) {
-        Change(StandbyTable table, Function<byte[], List<String>> keys) {
-            this(List.of(table), keys);
-        }
-    }
+    private record Change(StandbyTable table, Function<byte[], List<String>> keys) {}
 
     public ConsumerClaims(BrokerController broker, Function<Table<?>, ReplicatedTable> replication) {
         this.broker = broker;
         boolean lite = broker.getMessageStoreConfig().isEnableLmq();
         locks = new QueueLockTable(broker.getRebalanceLockManager());
         lockAges = new LockAgeTable(broker.getRebalanceLockManager(), locks);
+        renewals = new LockRenewals(
+                LockInternals.lifetimeMs(), key -> Optional.ofNullable(locks.liveValue(key)), Clock::monotonicMs);
         fifo = fifoTable("fifoBatches", FifoBatches.of(broker), broker);
         liteFifo = FifoBatches.ofLiteTopics(broker)
                 .filter(any -> lite)
@@ -92,6 +95,7 @@ public final class ConsumerClaims implements ReplicatedState {
 
     @Override
     public void lead() {
+        renewals.clear();
         tables.keySet().forEach(StandbyTable::lead);
     }
 
@@ -110,14 +114,14 @@ public final class ConsumerClaims implements ReplicatedState {
                 if (kind == RequestKind.PULL) {
                     subscriptions.complete(request);
                 }
-                Optional<Change> change = changeBy(kind, request);
-                if (change.isEmpty()) {
+                Optional<Function<byte[], CompletableFuture<Void>>> confirmation = confirmationOf(kind, request);
+                if (confirmation.isEmpty()) {
                     return local.processRequest(ctx, request);
                 }
                 new DelayedResponse(
                                 ctx,
                                 request,
-                                body -> replicate(change.get(), body),
+                                confirmation.get(),
                                 () -> RemotingCommand.createResponseCommand(
                                         ResponseCode.SERVICE_NOT_AVAILABLE,
                                         "the in-sync replicas have not confirmed this request; try again"))
@@ -132,11 +136,44 @@ public final class ConsumerClaims implements ReplicatedState {
         };
     }
 
-    private CompletableFuture<Void> replicate(Change change, byte[] responseBody) {
-        List<String> keys = change.keys().apply(responseBody);
-        CompletableFuture<Void> replicated = CompletableFuture.allOf(change.tables().stream()
+    /** What a response must wait for, by its body. */
+    private Optional<Function<byte[], CompletableFuture<Void>>> confirmationOf(
+            RequestKind kind, RemotingCommand request) {
+        if (request.getCode() == RequestCode.LOCK_BATCH_MQ || request.getCode() == RequestCode.UNLOCK_BATCH_MQ) {
+            return Optional.of(confirmationOfLocks(request).andThen(this::withAllAck));
+        }
+        return changeBy(kind, request)
+                .map(change -> body -> withAllAck(
+                        replicate(List.of(change.table()), change.keys().apply(body))));
+    }
+
+    private Function<byte[], CompletableFuture<Void>> confirmationOfLocks(RemotingCommand request) {
+        // A request to unlock has the same fields.
+        LockBatchRequestBody asked = RemotingSerializable.decode(request.getBody(), LockBatchRequestBody.class);
+        List<String> keys = lockKeys(asked.getConsumerGroup(), asked.getMqSet());
+        long requestedMs = renewals.endLostTenures(keys);
+        return body -> {
+            if (request.getCode() == RequestCode.UNLOCK_BATCH_MQ || body.length == 0) {
+                renewals.endLostTenures(keys);
+                return replicate(List.of(locks, lockAges), keys);
+            }
+            Set<MessageQueue> granted = RemotingSerializable.decode(body, LockBatchResponseBody.class)
+                    .getLockOKMQSet();
+            return renewals.confirm(
+                    asked.getClientId(),
+                    lockKeys(asked.getConsumerGroup(), granted),
+                    requestedMs,
+                    () -> replicate(List.of(locks, lockAges), keys));
+        };
+    }
+
+    private CompletableFuture<Void> replicate(List<StandbyTable> changed, List<String> keys) {
+        return CompletableFuture.allOf(changed.stream()
                 .map(table -> Objects.requireNonNull(tables.get(table)).replicated(keys))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<Void> withAllAck(CompletableFuture<Void> replicated) {
         return broker.getMessageStoreConfig().isAllAckInSyncStateSet()
                 ? replicated
                 : CompletableFuture.completedFuture(null);
@@ -157,10 +194,7 @@ public final class ConsumerClaims implements ReplicatedState {
             case ACK ->
                 request.getCode() == RequestCode.BATCH_ACK_MESSAGE ? ofBatchAck(request) : ofAck(request, topic, group);
             case CLAIM ->
-                request.getCode() == RequestCode.LOCK_BATCH_MQ || request.getCode() == RequestCode.UNLOCK_BATCH_MQ
-                        ? Optional.of(new Change(List.of(locks, lockAges), body -> lockKeys(request)))
-                        : liteSubscriptions.map(
-                                table -> new Change(table, body -> LiteSubscriptions.clientsIn(request)));
+                liteSubscriptions.map(table -> new Change(table, body -> LiteSubscriptions.clientsIn(request)));
             default -> Optional.empty();
         };
     }
@@ -195,12 +229,8 @@ public final class ConsumerClaims implements ReplicatedState {
                         .toList()));
     }
 
-    /** A request to unlock has the same fields. */
-    private static List<String> lockKeys(RemotingCommand request) {
-        LockBatchRequestBody body = RemotingSerializable.decode(request.getBody(), LockBatchRequestBody.class);
-        return body.getMqSet().stream()
-                .map(queue -> QueueLockTable.keyOf(body.getConsumerGroup(), queue))
-                .toList();
+    private static List<String> lockKeys(String group, Set<MessageQueue> queues) {
+        return queues.stream().map(queue -> QueueLockTable.keyOf(group, queue)).toList();
     }
 
     private static Stream<String> liteQueuesIn(byte[] messages) {

@@ -7,12 +7,15 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -155,6 +158,20 @@ class LayersTest {
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("org.apache.rocketmq.common.MQVersion$Version")
                 .check(CLASSES);
+    }
+
+    /** An executor ends a periodic task at its first failure, and tells nobody. */
+    @Test
+    void noPeriodicTaskEndsSilently() {
+        List<String> unguarded = CLASSES.stream()
+                .flatMap(type -> type.getCodeUnits().stream())
+                .filter(code -> code.getMethodCallsFromSelf().stream()
+                        .anyMatch(call -> call.getName().matches("scheduleWithFixedDelay|scheduleAtFixedRate")))
+                .filter(code -> code.getMethodCallsFromSelf().stream()
+                        .noneMatch(call -> call.getTargetOwner().isEquivalentTo(AgentFailure.class)))
+                .map(JavaCodeUnit::getFullName)
+                .toList();
+        assertEquals(List.of(), unguarded);
     }
 
     @Test

@@ -27,12 +27,13 @@ public final class AgentFailure extends Error {
         };
     }
 
-    /** Wraps a periodic task whose next run may succeed. Only an {@link Error} counts as its end. */
+    /** Wraps a periodic task whose next run may succeed. Only an {@link Error} counts as its end, unless it comes from a mapped file that was
+     * truncated or has no disk space. */
     public static Runnable ifBreaks(Runnable task, AgentListener log) {
         return ifEnds(() -> {
             try {
                 task.run();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | InternalError e) {
                 log.warn("a periodic task has failed, and runs again", e);
             }
         });

@@ -206,7 +206,7 @@ public final class TableFeed {
         try {
             recordAll(false);
             publish();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | LinkageError | InternalError e) {
             // The slaves report the failure, and log it once.
             polls.values().forEach(poll -> poll.response().completeExceptionally(e));
         }

@@ -34,6 +34,8 @@ class AgentFailureTest {
         Runnable task = () -> {
             if (runs.incrementAndGet() == 1) {
                 throw new IllegalStateException("passes");
+            } else if (runs.get() == 2) {
+                throw new InternalError("a fault occurred in an unsafe memory access operation");
             }
             throw new StackOverflowError("stays");
         };

@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -60,7 +62,11 @@ final class AgentCompactionStore extends CompactionStore {
             owners.put(id, store.getTopicConfig(id.topic()).orElseGet(TopicConfig::new));
         }
         getCompactionSchedule()
-                .scheduleWithFixedDelay(this::sweep, SWEEP_PERIOD_MS, SWEEP_PERIOD_MS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(
+                        AgentFailure.ifBreaks(this::sweep, new BrokerLog()),
+                        SWEEP_PERIOD_MS,
+                        SWEEP_PERIOD_MS,
+                        TimeUnit.MILLISECONDS);
     }
 
     /** The readable queues of all compacted topics. */
@@ -87,7 +93,12 @@ final class AgentCompactionStore extends CompactionStore {
             int intervalMs = store.getMessageStoreConfig().getCompactionScheduleInternal();
             // The logs take turns, as in RocketMQ.
             long periodMs = 1L + intervalMs + ThreadLocalRandom.current().nextInt(Math.max(1, intervalMs));
-            getCompactionSchedule().scheduleWithFixedDelay(queue::compact, periodMs, periodMs, TimeUnit.MILLISECONDS);
+            getCompactionSchedule()
+                    .scheduleWithFixedDelay(
+                            AgentFailure.ifBreaks(queue::compact, new BrokerLog()),
+                            periodMs,
+                            periodMs,
+                            TimeUnit.MILLISECONDS);
             return queue;
         } catch (IOException e) {
             String advice = store.getQueueStore() instanceof ConsumeQueueStore

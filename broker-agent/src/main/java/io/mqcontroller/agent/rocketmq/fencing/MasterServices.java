@@ -2,9 +2,11 @@ package io.mqcontroller.agent.rocketmq.fencing;
 
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -185,7 +187,8 @@ public final class MasterServices {
         // RocketMQ stops it only seconds later. Until then it would log each rejected delivery, ten times a second.
         // changeScheduleServiceStatus would wait for the broker's monitor, which a registration can hold.
         broker.getScheduleMessageService().stop();
-        thread.scheduleWithFixedDelay(this::forgetPopsIfFenced, 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(
+                AgentFailure.ifBreaks(this::forgetPopsIfFenced, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
     }
 
     /** At its end RocketMQ tries for 90 s to write down what was popped. No offset is committed for that, so it is popped again. */

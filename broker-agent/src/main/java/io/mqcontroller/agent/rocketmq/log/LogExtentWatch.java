@@ -1,11 +1,13 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.LogExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -24,8 +26,8 @@ public final class LogExtentWatch {
     private final DefaultMessageStore store;
     private final Backlog backlog;
     private final boolean tailKept;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-backlog"));
+    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
+            1, BrokerAgent.daemons("mqagent-backlog"), new ThreadPoolExecutor.DiscardPolicy());
     private volatile long backlogOffset;
     private long durableOffset;
 
@@ -44,7 +46,7 @@ public final class LogExtentWatch {
 
     /** Scans the queues for the backlog now, and again until {@link #close}. */
     public void start() {
-        thread.execute(this::scanAndRepeat);
+        scanAfter(0);
     }
 
     public void close() {
@@ -55,14 +57,18 @@ public final class LogExtentWatch {
         long beganNanos = System.nanoTime();
         scan(System.currentTimeMillis());
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        thread.schedule(this::scanAndRepeat, Math.max(SCAN_PERIOD_MS, REST * tookMs), TimeUnit.MILLISECONDS);
+        scanAfter(Math.max(SCAN_PERIOD_MS, REST * tookMs));
+    }
+
+    private void scanAfter(long delayMs) {
+        thread.schedule(AgentFailure.ifEnds(this::scanAndRepeat), delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Finds the backlog by this time of day. */
     public void scan(long nowWallMs) {
         try {
             backlogOffset = backlog.find(nowWallMs);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | InternalError e) {
             // Files may be truncated or deleted meanwhile. Until the next scan the whole log counts as unconsumed.
             LOG.debug("agent: the backlog can't be determined now", e);
             backlogOffset = 0;

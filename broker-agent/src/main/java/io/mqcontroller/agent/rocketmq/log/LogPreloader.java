@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.log;
 
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.nio.MappedByteBuffer;
 import java.util.concurrent.Executors;
@@ -41,7 +43,8 @@ public final class LogPreloader implements AutoCloseable {
     }
 
     public void start() {
-        timer.scheduleWithFixedDelay(this::preload, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                AgentFailure.ifBreaks(this::preload, new BrokerLog()), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     void preload() {

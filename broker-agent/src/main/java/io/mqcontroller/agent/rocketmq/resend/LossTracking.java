@@ -6,6 +6,7 @@ import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
+import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -71,7 +72,10 @@ public final class LossTracking implements AutoCloseable {
     public void start() {
         updateWatermark();
         timer.scheduleWithFixedDelay(
-                this::updateWatermark, WATERMARK_PERIOD_MS, WATERMARK_PERIOD_MS, TimeUnit.MILLISECONDS);
+                AgentFailure.ifBreaks(this::updateWatermark, new BrokerLog()),
+                WATERMARK_PERIOD_MS,
+                WATERMARK_PERIOD_MS,
+                TimeUnit.MILLISECONDS);
         truncations.start();
     }
 

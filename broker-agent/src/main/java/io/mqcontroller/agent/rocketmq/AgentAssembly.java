@@ -209,6 +209,7 @@ final class AgentAssembly {
                 broker,
                 forwarding.admission().sends(),
                 ports.connections()::census,
+                ports.connections().descriptors(),
                 admission.replicationProbe(),
                 this::agent);
         extent = new LogExtentWatch(store, Backlog.Progress.of(broker, positions::heldFrom));
@@ -514,8 +515,8 @@ final class AgentAssembly {
     }
 
     private void unlockStore() {
-        try {
-            lock.close();
+        try (lock) {
+            health.close();
         } catch (IOException e) {
             new BrokerLog().warn("cannot unlock the store; start the broker only after this process has exited", e);
         }

@@ -34,6 +34,9 @@ public record HealthFacts(
      */
     public record Check(Optional<BrokerId> replica, String address, String reason) {
         String text(BrokerId by) {
+            if (replica.equals(Optional.of(by))) {
+                return "replica " + by + " at " + address + ": " + reason;
+            }
             return "replica " + by + " cannot use "
                     + replica.map(id -> "replica " + id + " at ").orElse("the name server ") + address + ": " + reason;
         }

@@ -123,6 +123,7 @@ public final class CompatibilityTable {
                 "queueOffsetOperator",
                 type("store/queue/QueueOffsetOperator")),
         PREALLOCATED_FILES("store/AllocateMappedFileService", "requestTable", "Ljava/util/concurrent/ConcurrentMap;"),
+        ALLOCATION_FAILS("store/AllocateMappedFileService", "hasException", "Z"),
         QUEUE_FILES("store/ConsumeQueue", "mappedFileQueue", type("store/MappedFileQueue")),
 
         CONNECTIONS("store/ha/DefaultHAService", "connectionList", "Ljava/util/List;"),

@@ -199,6 +199,11 @@ public final class StoreInternals {
                 ((Map<String, ?>) get(Hidden.PREALLOCATED_FILES, store.getAllocateMappedFileService())).keySet());
     }
 
+    /** Whether RocketMQ's last attempt to create a file of the commit log has failed. It tries again every millisecond. */
+    public static boolean failsToCreateLogFile(DefaultMessageStore store) {
+        return (Boolean) get(Hidden.ALLOCATION_FAILS, store.getAllocateMappedFileService());
+    }
+
     /** Empty for a queue in RocksDB. */
     public static Optional<MappedFileQueue> filesOf(ConsumeQueueInterface queue) {
         if (queue instanceof BatchConsumeQueue batches) {

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.companion.ProxyHeader;
 import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.rocketmq.compat.ClientVersion;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
+import io.mqcontroller.agent.rocketmq.health.DescriptorGuard;
 import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.Channel;
@@ -60,6 +61,7 @@ public final class ClientConnections implements RequestPipeline {
     private final LongSupplier nowMs;
     private final Map<Channel, Usage> connections = new ConcurrentHashMap<>();
     private final Set<Channel> listeners = ConcurrentHashMap.newKeySet();
+    private final DescriptorGuard descriptors = DescriptorGuard.ofThisProcess(connections::size);
 
     /** @param nowMs a monotonic clock */
     public ClientConnections(LongSupplier nowMs) {
@@ -69,6 +71,14 @@ public final class ClientConnections implements RequestPipeline {
     @Override
     public void execute(ChannelHandlerContext ctx, RemotingCommand request) {
         usageOf(ctx.channel()).onRequest(request);
+        if (AgentRequest.isReserved(request.getCode())
+                && ctx.channel().remoteAddress() instanceof InetSocketAddress remote) {
+            descriptors.onAgentRequest(remote.getAddress());
+        }
+    }
+
+    public DescriptorGuard descriptors() {
+        return descriptors;
     }
 
     /** Takes a producer's send once it is authenticated, so that no other client can delay a switchover. */
@@ -164,13 +174,20 @@ public final class ClientConnections implements RequestPipeline {
                 .toList();
     }
 
-    /** Notes new connections, because a stopping broker rejects some requests before its request pipeline. */
+    /** Rejects new connections near the limit of descriptors. Notes the others, because a stopping broker rejects some requests before its request pipeline. */
     private final class Acceptor extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object accepted) {
+            Channel client = (Channel) accepted;
+            if (client.remoteAddress() instanceof InetSocketAddress remote
+                    && !descriptors.admits(remote.getAddress())) {
+                // It has no event loop yet, which an ordinary close needs.
+                client.unsafe().closeForcibly();
+                return;
+            }
             // First, so that the connection has an event loop.
             ctx.fireChannelRead(accepted);
-            usageOf((Channel) accepted);
+            usageOf(client);
         }
     }
 

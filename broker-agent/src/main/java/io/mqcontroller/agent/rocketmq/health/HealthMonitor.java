@@ -37,6 +37,7 @@ public final class HealthMonitor {
     private final BrokerController broker;
     private final SendCounter sends;
     private final Supplier<ClientCensus> census;
+    private final DescriptorGuard descriptors;
     private final Supplier<BrokerAgent> agent;
     private final AddressChecks addresses;
     private final FollowerLoop loop = new FollowerLoop("mqagent-health", "the health check", SAMPLE_MS);
@@ -54,11 +55,13 @@ public final class HealthMonitor {
             BrokerController broker,
             SendCounter sends,
             Supplier<ClientCensus> census,
+            DescriptorGuard descriptors,
             ReplicationProbe probe,
             Supplier<BrokerAgent> agent) {
         this.broker = broker;
         this.sends = sends;
         this.census = census;
+        this.descriptors = descriptors;
         clients = census.get();
         this.agent = agent;
         addresses = new AddressChecks(broker, probe);
@@ -69,6 +72,8 @@ public final class HealthMonitor {
     }
 
     public void start() {
+        descriptors.lowLimit().ifPresent(warning -> new BrokerLog().warn(warning, null));
+        descriptors.count();
         loop.start(this::sample, failure -> report = Optional.empty());
     }
 
@@ -141,7 +146,8 @@ public final class HealthMonitor {
                 syncs.longestMs(),
                 syncs.isSlow(),
                 !PermName.isWriteable(broker.getBrokerConfig().getBrokerPermission()),
-                Stream.concat(replicas.failures(peers(), setEpoch).stream(), ofNameServers.stream())
+                Stream.of(ownFailures(status), replicas.failures(peers(), setEpoch), ofNameServers)
+                        .flatMap(List::stream)
                         .toList(),
                 ofNameServers.size() == configured.size()
                         && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault),
@@ -151,9 +157,19 @@ public final class HealthMonitor {
             replicas.beginRound();
             nameServers.beginRound();
             clients = census.get();
+            descriptors.count();
         }
         logChanges(now);
         return SAMPLE_MS;
+    }
+
+    private List<CheckFailure> ownFailures(AgentStatus status) {
+        return descriptors
+                .problem()
+                .filter(any -> status.brokerId() > 0)
+                .map(problem -> new CheckFailure(status.brokerId(), broker.getBrokerAddr(), problem))
+                .stream()
+                .toList();
     }
 
     private HealthReport.Sends sampleSends(int setEpoch, long nowMs) {

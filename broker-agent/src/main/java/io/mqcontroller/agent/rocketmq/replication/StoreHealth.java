@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.spi.StoreCondition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -18,16 +18,28 @@ import org.apache.rocketmq.store.RunningFlags;
  * taking messages of its own accord, as it does long before the last byte is used. A slave with a problem copies on,
  * up to the {@link StoreReserve}, and stays in the SyncStateSet.
  */
-public final class StoreHealth {
+public final class StoreHealth implements AutoCloseable {
     private final Path folder;
     private final Supplier<RunningFlags> flags;
     private final BooleanSupplier nearlyFull;
     private final BooleanSupplier closeToLimit;
+    private final BooleanSupplier lacksNextLogFile;
+
+    /** Stays open, so that a lack of file descriptors is not taken for a failed disk. */
+    private volatile Optional<FileChannel> probe = Optional.empty();
+
+    private volatile boolean closed;
     private volatile Optional<String> failedProbe = Optional.empty();
     private volatile StoreCondition condition = StoreCondition.HEALTHY;
 
-    StoreHealth(Path folder, Supplier<RunningFlags> flags, BooleanSupplier nearlyFull, BooleanSupplier closeToLimit) {
+    StoreHealth(
+            Path folder,
+            Supplier<RunningFlags> flags,
+            BooleanSupplier nearlyFull,
+            BooleanSupplier closeToLimit,
+            BooleanSupplier lacksNextLogFile) {
         this.closeToLimit = closeToLimit;
+        this.lacksNextLogFile = lacksNextLogFile;
         this.folder = folder;
         this.flags = flags;
         this.nearlyFull = nearlyFull;
@@ -39,7 +51,8 @@ public final class StoreHealth {
                 Path.of(store.getMessageStoreConfig().getStorePathRootDir()),
                 store::getRunningFlags,
                 reserve::isReached,
-                reserve::isCloseToLimit);
+                reserve::isCloseToLimit,
+                () -> StoreInternals.failsToCreateLogFile(StoreInternals.innermost(store)));
     }
 
     /**
@@ -55,7 +68,9 @@ public final class StoreHealth {
         failedProbe = failedWrite();
         Optional<String> rejection = rejection();
         condition = new StoreCondition(rejection, closeToLimit.getAsBoolean());
-        return rejection;
+        // The present file may still have room, so this only makes way for a replica that has no such problem.
+        return rejection.or(() -> Optional.of("it cannot create the next file of its commit log; see store.log")
+                .filter(any -> lacksNextLogFile.getAsBoolean()));
     }
 
     /** What {@link #problem} has last found. */
@@ -69,19 +84,29 @@ public final class StoreHealth {
     }
 
     private Optional<String> failedWrite() {
-        Path file = folder.resolve("agent-probe");
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(new byte[] {1}));
+        if (closed) {
+            return failedProbe;
+        }
+        try {
+            if (probe.filter(FileChannel::isOpen).isEmpty()) {
+                probe = Optional.of(FileChannel.open(
+                        folder.resolve("agent-probe"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+            }
+            FileChannel channel = probe.orElseThrow();
+            channel.write(ByteBuffer.wrap(new byte[] {1}), 0);
             channel.force(false);
+            return Optional.empty();
         } catch (IOException e) {
             return Optional.of("its store cannot be written: " + e);
         }
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException leftBehind) {
-            // The file has one byte; the next probe uses it again.
+    }
+
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        if (probe.isPresent()) {
+            probe.get().close();
         }
-        return Optional.empty();
     }
 
     private Optional<String> refusal() {

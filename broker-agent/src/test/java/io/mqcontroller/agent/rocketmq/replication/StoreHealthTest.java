@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.rocketmq.store.RunningFlags;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +25,23 @@ class StoreHealthTest {
 
     private final RunningFlags flags = new RunningFlags();
 
+    private final List<StoreHealth> opened = new ArrayList<>();
+    private boolean lacksNextLogFile;
+
+    @AfterEach
+    void close() throws IOException {
+        for (StoreHealth health : opened) {
+            health.close();
+        }
+    }
+
+    private StoreHealth healthOf(Path root) {
+        opened.add(new StoreHealth(root, () -> flags, () -> false, () -> false, () -> lacksNextLogFile));
+        return opened.get(opened.size() - 1);
+    }
+
     private Optional<String> problem() {
-        return new StoreHealth(folder, () -> flags, () -> false, () -> false).problem();
+        return healthOf(folder).problem();
     }
 
     /** The causes for which RocketMQ refuses messages, each with a word from the expected text. */
@@ -53,7 +71,24 @@ class StoreHealthTest {
     @Test
     void storeThatIsWrittenIsNone() {
         assertEquals(Optional.empty(), problem());
-        assertEquals(0, folder.toFile().list().length, "the probe leaves nothing");
+    }
+
+    /** As without a free file descriptor, the probe's path cannot be opened again. */
+    @Test
+    void theProbeNeedsNoNewDescriptor() throws IOException {
+        Path root = Files.createDirectory(folder.resolve("store"));
+        StoreHealth health = healthOf(root);
+        health.problem();
+        Files.move(root, folder.resolve("moved"));
+        assertEquals(Optional.empty(), health.problem());
+    }
+
+    @Test
+    void aLogWithoutItsNextFileIsUnfitButTakesWritesWhileItHasRoom() {
+        lacksNextLogFile = true;
+        StoreHealth health = healthOf(folder);
+        assertTrue(health.problem().orElseThrow().contains("next file"));
+        assertTrue(health.takesWrites());
     }
 
     @Test
@@ -81,7 +116,7 @@ class StoreHealthTest {
     @Test
     void diskThatTakesNoByteGetsNoMessageUntilItDoesAgain() throws IOException {
         Path missing = folder.resolve("missing");
-        StoreHealth health = new StoreHealth(missing, () -> flags, () -> false, () -> false);
+        StoreHealth health = healthOf(missing);
         assertTrue(health.problem().isPresent());
         assertFalse(health.takesWrites());
 

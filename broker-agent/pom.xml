@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>io.mqcontroller</groupId><artifactId>mqcontroller-proto</artifactId></dependency>
     <!-- Reads the class files of the broker's RocketMQ. -->
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
 
     <!-- Apache's broker, for the package rocketmq only; the broker that runs brings its own. Without what they depend on, which
          would come into the versions of our own libraries. Netty and RocksDB are ours here: a few signatures name their

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.linkage;
 import io.mqcontroller.agent.linkage.ClassFiles.Declaration;
 import io.mqcontroller.agent.linkage.References.Use;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -21,8 +22,16 @@ public final class Linkage {
     private final ClassFiles files;
     private final Predicate<String> isLibrary;
     private final Set<Overridden> declared;
-    private final SortedSet<String> problems = new TreeSet<>();
+    private final SortedSet<Problem> problems =
+            new TreeSet<>(Comparator.comparing(Problem::text).thenComparing(Problem::user));
+    private final Set<Member> libraryMembers = new HashSet<>();
     private final Set<Overridden> seen = new HashSet<>();
+
+    /** The class of the code that is being checked. */
+    private String user = "";
+
+    /** @param user the class of the code that would fail, or silently never be called */
+    public record Problem(String user, String text) {}
 
     /** Declares that the methods with this name, in each subtype of this library type, are meant to override. */
     public record Overridden(String type, String method) {}
@@ -34,14 +43,14 @@ public final class Linkage {
     }
 
     /**
-     * Lists what would fail, or silently never be called, a sentence each.
+     * Links all classes of the code.
      *
      * @param root the class from which the code is reached
      * @param isChecked which classes belong to the code
      * @param isLibrary which classes outside the JDK may differ from those that the code was compiled against
      * @param overrides all of them: a method that overrides without being declared here is a problem too
      */
-    public static SortedSet<String> problems(
+    public static Linkage of(
             ClassFiles files,
             String root,
             Predicate<String> isChecked,
@@ -52,6 +61,7 @@ public final class Linkage {
         Deque<String> open = new ArrayDeque<>(reached);
         while (!open.isEmpty()) {
             String type = open.pop();
+            linkage.user = type;
             References references = References.of(files.bytes(type).orElseThrow());
             for (String used : references.types()) {
                 if (isLibrary.test(used)) {
@@ -62,15 +72,29 @@ public final class Linkage {
             }
             for (Use use : references.uses()) {
                 if (isLibrary.test(use.owner()) || (isChecked.test(use.owner()) && linkage.isSubtype(use.owner()))) {
-                    linkage.checkUse(type, use);
+                    linkage.checkUse(use);
                 }
             }
             if (linkage.isSubtype(type)) {
                 linkage.checkSubtype(files.hierarchy(type));
             }
         }
+        linkage.user = root;
         linkage.checkAllOverridesWereSeen();
-        return linkage.problems;
+        return linkage;
+    }
+
+    public List<Problem> problems() {
+        return List.copyOf(problems);
+    }
+
+    /** The members of libraries that the code uses or overrides. */
+    public Set<Member> libraryMembers() {
+        return Set.copyOf(libraryMembers);
+    }
+
+    private void report(String text) {
+        problems.add(new Problem(user, text));
     }
 
     private boolean isSubtype(String type) {
@@ -85,23 +109,24 @@ public final class Linkage {
     private void checkType(String type) {
         Optional<Declaration> found = files.declaration(type);
         if (found.isEmpty()) {
-            problems.add("class " + type.replace('/', '.') + " is missing");
+            report("class " + type.replace('/', '.') + " is missing");
         } else if (!found.get().has(Opcodes.ACC_PUBLIC)) {
-            problems.add("class " + type.replace('/', '.') + " is not public");
+            report("class " + type.replace('/', '.') + " is not public");
         }
     }
 
-    private void checkUse(String user, Use use) {
+    private void checkUse(Use use) {
         Optional<Declaration> owner = files.declaration(use.owner());
         if (owner.isEmpty()) {
             return; // The class is reported, not each of its members.
         }
         Optional<Member> found = files.resolve(use.owner(), use.name(), use.descriptor());
+        found.filter(member -> isLibrary.test(member.owner())).ifPresent(libraryMembers::add);
         if (found.isEmpty()) {
             report(use, "is missing");
         } else if (found.get().isStatic() != use.isStatic()) {
             report(use, use.isStatic() ? "is not static" : "is static");
-        } else if (isLibrary.test(found.get().owner()) && !isAccessible(found.get(), user)) {
+        } else if (isLibrary.test(found.get().owner()) && !isAccessible(found.get())) {
             report(use, "is not accessible");
         } else if (found.get().isMethod() && owner.get().has(Opcodes.ACC_INTERFACE) != use.onInterface()) {
             report(use, use.onInterface() ? "is not in an interface" : "is in an interface");
@@ -109,10 +134,10 @@ public final class Linkage {
     }
 
     private void report(Use use, String problem) {
-        problems.add(Member.describe(use.owner(), use.name(), use.descriptor()) + " " + problem);
+        report(Member.describe(use.owner(), use.name(), use.descriptor()) + " " + problem);
     }
 
-    private boolean isAccessible(Member member, String user) {
+    private boolean isAccessible(Member member) {
         return member.has(Opcodes.ACC_PUBLIC)
                 || (member.has(Opcodes.ACC_PROTECTED)
                         && files.hierarchy(user).stream()
@@ -130,13 +155,13 @@ public final class Linkage {
         }
         for (Declaration library : libraries) {
             if (library.has(Opcodes.ACC_FINAL)) {
-                problems.add("class " + Member.simpleName(library.name()) + " is final");
+                report("class " + Member.simpleName(library.name()) + " is final");
             }
             for (Member method : library.members()) {
                 if (method.has(Opcodes.ACC_ABSTRACT)
                         && !own.has(Opcodes.ACC_ABSTRACT)
                         && !isImplemented(method, hierarchy)) {
-                    problems.add(method + " is abstract, and " + Member.simpleName(own.name()) + " lacks it");
+                    report(method + " is abstract, and " + Member.simpleName(own.name()) + " lacks it");
                 }
             }
         }
@@ -155,14 +180,15 @@ public final class Linkage {
                 actual = library.member(method.name(), method.descriptor()).filter(Member::isInherited);
             }
         }
+        actual.ifPresent(libraryMembers::add);
         if (meant.isPresent() && actual.isEmpty()) {
-            problems.add(Member.describe(meant.get().type(), method.name(), method.descriptor())
+            report(Member.describe(meant.get().type(), method.name(), method.descriptor())
                     + " is missing, so its override in " + Member.simpleName(method.owner())
                     + " would never be called");
         } else if (meant.isEmpty() && actual.isPresent()) {
-            problems.add(actual.get() + " would be overridden by accident in " + Member.simpleName(method.owner()));
+            report(actual.get() + " would be overridden by accident in " + Member.simpleName(method.owner()));
         } else if (actual.isPresent() && actual.get().has(Opcodes.ACC_FINAL)) {
-            problems.add(actual.get() + " is final");
+            report(actual.get() + " is final");
         }
     }
 
@@ -176,8 +202,7 @@ public final class Linkage {
     private void checkAllOverridesWereSeen() {
         for (Overridden override : declared) {
             if (!seen.contains(override) && files.declaration(override.type()).isPresent()) {
-                problems.add("method " + Member.simpleName(override.type()) + "." + override.method()
-                        + " is not overridden");
+                report("method " + Member.simpleName(override.type()) + "." + override.method() + " is not overridden");
             }
         }
     }

@@ -21,6 +21,21 @@ public record Member(String owner, String name, String descriptor, int access, O
         return has(Opcodes.ACC_STATIC);
     }
 
+    public boolean hasCode() {
+        return isMethod() && !has(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE);
+    }
+
+    /** Formats a method for lists, as in {@code Store.load(int)}. */
+    public String signature() {
+        return simpleName(owner) + "." + name + parametersOf(descriptor);
+    }
+
+    private static String parametersOf(String descriptor) {
+        return Arrays.stream(Type.getArgumentTypes(descriptor))
+                .map(Member::simpleName)
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+
     boolean has(int flags) {
         return (access & flags) != 0;
     }
@@ -35,9 +50,7 @@ public record Member(String owner, String name, String descriptor, int access, O
         if (!descriptor.startsWith("(")) {
             return "field " + simpleName(Type.getType(descriptor)) + " " + simpleName(owner) + "." + name;
         }
-        String parameters = Arrays.stream(Type.getArgumentTypes(descriptor))
-                .map(Member::simpleName)
-                .collect(Collectors.joining(", ", "(", ")"));
+        String parameters = parametersOf(descriptor);
         return name.equals("<init>")
                 ? "constructor " + simpleName(owner) + parameters
                 : "method " + simpleName(Type.getReturnType(descriptor)) + " " + simpleName(owner) + "." + name

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compat.BulkFlushWheel;
+import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TlsContexts;
 import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
@@ -61,7 +62,9 @@ final class AgentBrokerController extends BrokerController {
         if (!super.initializeMessageStore()) {
             return false;
         }
-        Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
+        if (Feature.BULK_WHEEL_FLUSH.isAvailable()) {
+            Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
+        }
         parts = new AgentAssembly(this, super::getBrokerAddr, super::changeSpecialServiceStatus, launch);
         return true;
     }
@@ -98,7 +101,7 @@ final class AgentBrokerController extends BrokerController {
     @Override
     protected void initializeRemotingServer() throws CloneNotSupportedException {
         TlsMode mode = TlsSystemConfig.tlsMode;
-        boolean onDemand = TlsOnDemand.isEnough(getNettyClientConfig());
+        boolean onDemand = Feature.TLS_ON_DEMAND.isAvailable() && TlsOnDemand.isEnough(getNettyClientConfig());
         if (onDemand) {
             TlsSystemConfig.tlsMode = TlsMode.DISABLED;
         }

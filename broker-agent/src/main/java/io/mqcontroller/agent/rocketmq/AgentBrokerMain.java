@@ -1,11 +1,12 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityCheck;
+import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.process.OutOfMemoryExit;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs {@code mqbroker}: checks that the agent can work in the RocketMQ on the class path, and only then lets the {@link
@@ -49,12 +50,7 @@ public final class AgentBrokerMain {
                     + found.map(release -> "RocketMQ " + release).orElse("no readable rocketmq-common jar")
                     + "; set ROCKETMQ_HOME to an installation of a supported release");
         }
-        List<String> problems = CompatibilityCheck.resolveRunning();
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException("the agent cannot run in this installation of RocketMQ " + found.get()
-                    + ":\n  " + String.join("\n  ", problems) + "\nuse an unmodified RocketMQ "
-                    + RocketMqRelease.supported() + ", or a newer mqcontroller; the store was not opened");
-        }
+        CompatibilityCheck.resolveRunning().require(Set.of(Feature.GUARANTEES));
     }
 
     private static void exit(int exitCode, String reasons) {

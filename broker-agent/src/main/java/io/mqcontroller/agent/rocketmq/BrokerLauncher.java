@@ -6,6 +6,10 @@ import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.probes.ProbeServer;
+import io.mqcontroller.agent.rocketmq.compat.AssumedMethods;
+import io.mqcontroller.agent.rocketmq.compat.Compatibility;
+import io.mqcontroller.agent.rocketmq.compat.CompatibilityCheck;
+import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.BrokerArguments;
 import io.mqcontroller.agent.rocketmq.config.BrokerLogin;
@@ -26,13 +30,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /** Reads the configuration, checks the store and starts the broker, unless an option asks for less. */
 final class BrokerLauncher {
@@ -53,15 +61,20 @@ final class BrokerLauncher {
             settings.lines(arguments.print().get()).forEach(System.out::println);
             return;
         }
+        Compatibility compatibility = CompatibilityCheck.running();
         release.warning().ifPresent(BrokerLauncher::warn);
+        compatibility.warnings().forEach(BrokerLauncher::warn);
         Optional<ProxyInProcess> proxy = arguments.proxy() ? Optional.of(ProxyInProcess.find()) : Optional.empty();
         if (arguments.check()) {
-            say("RocketMQ " + release + " has everything that the agent needs");
+            say("RocketMQ " + release + " has everything that the agent needs"
+                    + (compatibility.gaps().isEmpty() ? "" : " for its guarantees"));
+            listChangedMethods(release);
             if (arguments.file().isEmpty()) {
                 return;
             }
         }
         BrokerSettings settings = BrokerSettings.read(arguments);
+        compatibility.require(featuresOf(settings.store()));
         settings.notices().forEach(BrokerLauncher::say);
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
         BrokerAdmission admission = new BrokerAdmission(settings);
@@ -108,6 +121,25 @@ final class BrokerLauncher {
         announce(broker.get());
         if (proxy.isPresent()) {
             proxy.get().start(arguments.proxyFile(), broker.get());
+        }
+    }
+
+    private static Set<Feature> featuresOf(MessageStoreConfig store) {
+        Map<Feature, Boolean> enabled = Map.of(
+                Feature.LITE_TOPICS,
+                store.isEnableLmq(),
+                Feature.COMPACTION,
+                store.isEnableCompaction(),
+                Feature.QUEUES_IN_ROCKSDB,
+                store.isEnableRocksDBStore());
+        return enabled.keySet().stream().filter(enabled::get).collect(Collectors.toSet());
+    }
+
+    /** An older release differs too, but was tested. */
+    private static void listChangedMethods(RocketMqRelease release) {
+        if (release.compareTo(RocketMqRelease.NEWEST_TESTED) >= 0) {
+            AssumedMethods.changedIn(BrokerLauncher.class.getClassLoader(), release)
+                    .forEach(method -> say("changed since " + RocketMqRelease.NEWEST_TESTED + ": " + method));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.mqcontroller.it.scenario;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.it.process.Checkout;
@@ -25,21 +24,26 @@ record DoctoredInstallation(Path home) {
     }
 
     /**
-     * Replaces a name in one class file by another of the same length.
+     * Replaces a name in one class file by another.
      *
      * @param type below {@code org/apache/rocketmq}; its first part is also the name of its jar
      */
     DoctoredInstallation rename(String type, String name, String newName) throws IOException {
-        assertEquals(name.length(), newName.length());
+
         String module = type.substring(0, type.indexOf('/'));
         Path jar = home.resolve("lib/rocketmq-" + module + "-" + Checkout.NEWEST_RELEASE + ".jar");
         try (FileSystem classes = FileSystems.newFileSystem(jar)) {
             Path file = classes.getPath("org/apache/rocketmq/" + type + ".class");
             String bytes = Files.readString(file, ISO_8859_1);
-            assertTrue(bytes.contains(name), name);
-            Files.writeString(file, bytes.replace(name, newName), ISO_8859_1);
+            assertTrue(bytes.contains(constant(name)), name);
+            Files.writeString(file, bytes.replace(constant(name), constant(newName)), ISO_8859_1);
         }
         return this;
+    }
+
+    /** An entry of the constant pool: its tag, its length and its text. */
+    private static String constant(String text) {
+        return "\1\0" + (char) text.length() + text;
     }
 
     DoctoredInstallation callingItself(String release) throws IOException {

@@ -79,17 +79,43 @@ class ReleaseCheckIT {
     }
 
     @Test
+    void liteTopicsAloneNeedTheirField() throws IOException {
+        String type = "common/lite/LiteSubscription";
+        DoctoredInstallation release = DoctoredInstallation.at(folder.resolve("rocketmq"))
+                .callingItself("5.5.2")
+                .rename(type, "liteTopicSet", "lmqSet");
+        String lite = configuration(Map.of("enableLmq", "true"));
+        assertContains(run(release.home(), 0, "-c", lite, "--check"), "has everything that the agent needs\n");
+
+        release.rename(type, "lmqSet", "unknown").rename("store/CommitLog", "handleHA", "replicate");
+        assertContains(
+                run(release.home(), REJECTED, "-c", lite, "--check"),
+                "LiteSubscription.liteTopicSet is missing",
+                "starts with enableLmq=false",
+                "changed since " + Checkout.NEWEST_RELEASE + ": CommitLog.handleDiskFlushAndHA(");
+        assertContains(run(release.home(), 0, "-c", configuration(Map.of()), "--check"), "found nothing");
+    }
+
+    @Test
     void aNewerReleaseStartsWithAWarningThatMqctlRepeats() throws IOException {
         String warning = "RocketMQ 5.9.0 is newer than " + Checkout.NEWEST_RELEASE;
         Path home = DoctoredInstallation.at(folder.resolve("rocketmq"))
                 .callingItself("5.9.0")
+                .rename("store/timer/TimerWheel", "mappedByteBuffer", "renamed")
+                .rename("store/ha/io/HAWriter", "writeHookList", "renamed")
+                .rename("broker/processor/PopLiteMessageProcessor", "popLiteLongPollingService", "renamed")
                 .home();
         try (TestCluster cluster =
                 TestCluster.of("newer").controllers(1).brokers(0).start()) {
             String file = configuration(Map.of(
-                    "controllerAddr", cluster.controllers().addresses(),
-                    "namesrvAddr", cluster.nameServer().address(),
-                    "listenPort", Integer.toString(Ports.freeRow(4) + 2)));
+                    "controllerAddr",
+                    cluster.controllers().addresses(),
+                    "namesrvAddr",
+                    cluster.nameServer().address(),
+                    "timerWheelEnable",
+                    "true",
+                    "listenPort",
+                    Integer.toString(Ports.freeRow(4) + 2)));
             OperatorCommand mqctl = new OperatorCommand(
                     folder, cluster.controllers().awaitLeader().address());
             try (ManagedProcess broker = start(home, "-c", file)) {
@@ -98,7 +124,11 @@ class ReleaseCheckIT {
                         .contains(warning));
 
                 assertContains(mqctl.run("doctor").output(), warning, "broker-a");
-                assertContains(String.join("\n", broker.lines()), "warning: " + warning);
+                assertContains(
+                        String.join("\n", broker.lines()),
+                        "warning: " + warning,
+                        "without its faster flush of the timer wheel",
+                        "without Lite topics");
                 assertContains(run(home, 0, "-c", file, "--check"), warning, "found nothing");
             }
         }

@@ -95,7 +95,7 @@ class StoreReplicationIT {
         // Protobuf comes before RocketMQ's older one: only the agent's jar has it under another name.
         String testing = Arrays.stream(own.split(":"))
                 .filter(jar -> jar.matches(
-                        ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|protobuf-java)[^/]*\\.jar"))
+                        ".*/(junit|opentest4j|apiguardian|jspecify|awaitility|hamcrest|protobuf-java|asm)[^/]*\\.jar"))
                 .collect(Collectors.joining(":"));
         return String.join(
                 ":",

@@ -32,7 +32,8 @@ public final class CompactedTopics implements ReplicatedState {
 
     /** Empty with {@code enableCompaction=false}: RocketMQ then serves a compacted topic like any other. */
     public static Optional<CompactedTopics> of(DefaultMessageStore store) {
-        return CompactionInternals.storeOf(store) instanceof AgentCompactionStore logs
+        return store.getMessageStoreConfig().isEnableCompaction()
+                        && CompactionInternals.storeOf(store) instanceof AgentCompactionStore logs
                 ? Optional.of(logs.replication())
                 : Optional.empty();
     }

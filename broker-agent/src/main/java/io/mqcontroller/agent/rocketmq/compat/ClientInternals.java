@@ -112,7 +112,7 @@ public final class ClientInternals {
     }
 
     static Optional<Object> litePops(BrokerController broker) {
-        return RocketMqRelease.running().has(Trait.LITE_TOPICS)
+        return RocketMqRelease.running().has(Trait.LITE_TOPICS) && Feature.LITE_TOPICS.isAvailable()
                 ? Optional.of(HiddenAccess.get(Hidden.LITE_POPS, broker))
                 : Optional.empty();
     }

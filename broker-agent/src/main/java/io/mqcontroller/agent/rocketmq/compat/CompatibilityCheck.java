@@ -2,10 +2,10 @@ package io.mqcontroller.agent.rocketmq.compat;
 
 import io.mqcontroller.agent.linkage.ClassFiles;
 import io.mqcontroller.agent.linkage.Linkage;
+import io.mqcontroller.agent.rocketmq.compat.Compatibility.Gap;
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Resolves the {@link CompatibilityTable}, and every reference in the binding's code, against a release of RocketMQ. Most of them
@@ -13,41 +13,55 @@ import java.util.stream.Stream;
  */
 public final class CompatibilityCheck {
     private static final String OWN = "io/mqcontroller/";
-    private static final String BINDING = OWN + "agent/rocketmq/";
+    static final String BINDING = OWN + "agent/rocketmq/";
+
+    private static volatile Compatibility running = new Compatibility(RocketMqRelease.NEWEST_TESTED, List.of());
 
     private CompatibilityCheck() {}
 
-    /** Lists what the release in this process lacks. If that is nothing, the handles of its hidden members are cached. */
-    public static List<String> resolveRunning() {
+    /** Checks the release in this process, and caches the handles of the hidden members that it has. */
+    public static Compatibility resolveRunning() {
         RocketMqRelease release = RocketMqRelease.running();
-        List<String> problems = problems(CompatibilityCheck.class.getClassLoader(), release);
-        return problems.isEmpty() ? HiddenAccess.resolveAll(Hidden.neededIn(release)) : problems;
+        Compatibility declared = of(CompatibilityCheck.class.getClassLoader(), release);
+        List<Gap> gaps = new ArrayList<>(declared.gaps());
+        for (Hidden hidden : Hidden.neededIn(release)) {
+            if (!declared.lacks(hidden.feature) && !declared.lacks(Feature.GUARANTEES)) {
+                HiddenAccess.resolveNow(hidden).ifPresent(text -> gaps.add(new Gap(hidden.feature, text)));
+            }
+        }
+        running = new Compatibility(release, List.copyOf(gaps));
+        return running;
     }
 
-    /**
-     * Lists what a release lacks, a sentence each.
-     *
-     * @param loader finds the class files of the release and of the agent
-     */
-    static List<String> problems(ClassLoader loader, RocketMqRelease release) {
+    /** Has no gaps before {@link #resolveRunning}. */
+    public static Compatibility running() {
+        return running;
+    }
+
+    /** @param loader finds the class files of the release and of the agent */
+    static Compatibility of(ClassLoader loader, RocketMqRelease release) {
         ClassFiles files = new ClassFiles(loader);
-        List<Requirement> rows = new ArrayList<>();
+        List<Gap> gaps = new ArrayList<>();
         for (Hidden hidden : Hidden.neededIn(release)) {
-            rows.add(Requirement.member(hidden.owner, hidden.member, hidden.descriptor));
+            Requirement.member(hidden.owner, hidden.names, hidden.descriptor)
+                    .problems(files, release)
+                    .forEach(text -> gaps.add(new Gap(hidden.feature, text)));
         }
-        rows.addAll(CompatibilityTable.STACK_FRAMES);
-        rows.addAll(CompatibilityTable.CODES);
-        rows.addAll(CompatibilityTable.LAYOUTS);
-        rows.addAll(CompatibilityTable.KEYS_AND_NAMES);
-        return Stream.concat(
-                        rows.stream().flatMap(row -> row.problems(files, release)),
-                        Linkage.problems(
-                                files,
-                                BINDING + "AgentBrokerMain",
-                                type -> type.startsWith(BINDING),
-                                type -> !type.startsWith(OWN) && !ClassFiles.isOfJdk(type),
-                                CompatibilityTable.OVERRIDES)
-                                .stream())
-                .toList();
+        CompatibilityTable.ROWS.forEach((feature, rows) -> rows.stream()
+                .flatMap(row -> row.problems(files, release))
+                .forEach(text -> gaps.add(new Gap(feature, text))));
+        linkage(files)
+                .problems()
+                .forEach(problem -> gaps.add(new Gap(Feature.ofClass(problem.user()), problem.text())));
+        return new Compatibility(release, gaps.stream().distinct().toList());
+    }
+
+    static Linkage linkage(ClassFiles files) {
+        return Linkage.of(
+                files,
+                BINDING + "AgentBrokerMain",
+                type -> type.startsWith(BINDING),
+                type -> !type.startsWith(OWN) && !ClassFiles.isOfJdk(type),
+                CompatibilityTable.OVERRIDES);
     }
 }

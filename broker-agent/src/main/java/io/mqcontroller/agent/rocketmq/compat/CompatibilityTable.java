@@ -8,7 +8,9 @@ import static io.mqcontroller.agent.rocketmq.compat.Requirement.mentions;
 import io.mqcontroller.agent.linkage.Linkage.Overridden;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -104,18 +106,26 @@ public final class CompatibilityTable {
         QUEUE_DATABASE(
                 "store/queue/RocksDBConsumeQueueStore",
                 "rocksDBStorage",
-                type("store/rocksdb/ConsumeQueueRocksDBStorage")),
-        NATIVE_DATABASE("common/config/AbstractRocksDBStorage", "db", "Lorg/rocksdb/RocksDB;"),
-        QUEUE_ENDS_IN_WRITING("store/queue/RocksDBConsumeQueueStore", "tempTopicQueueMaxOffsetMap", "Ljava/util/Map;"),
+                type("store/rocksdb/ConsumeQueueRocksDBStorage"),
+                Feature.QUEUES_IN_ROCKSDB),
+        NATIVE_DATABASE(
+                "common/config/AbstractRocksDBStorage", "db", "Lorg/rocksdb/RocksDB;", Feature.QUEUES_IN_ROCKSDB),
+        QUEUE_ENDS_IN_WRITING(
+                "store/queue/RocksDBConsumeQueueStore",
+                "tempTopicQueueMaxOffsetMap",
+                "Ljava/util/Map;",
+                Feature.QUEUES_IN_ROCKSDB),
         QUEUE_OFFSETS(
                 "store/queue/RocksDBConsumeQueueStore",
                 "rocksDBConsumeQueueOffsetTable",
                 type(QUEUE_OFFSET_TABLE),
+                Feature.QUEUES_IN_ROCKSDB,
                 Trait.QUEUE_ENDS_IN_CONCURRENT_MAP),
         QUEUE_ENDS(
                 QUEUE_OFFSET_TABLE,
                 "topicQueueMaxCqOffset",
                 "Ljava/util/concurrent/ConcurrentMap;",
+                Feature.QUEUES_IN_ROCKSDB,
                 Trait.QUEUE_ENDS_IN_CONCURRENT_MAP),
         QUEUE_STORE(STORE, "consumeQueueStore", type("store/queue/ConsumeQueueStoreInterface")),
         QUEUE_COUNTERS(
@@ -134,9 +144,9 @@ public final class CompatibilityTable {
         LEARNER(HA_CONNECTION, "isAsyncLearner", "Z"),
         HAS_HANDSHAKE(HA_CONNECTION, "isSlaveSendHandshake", "Z"),
         SENDER(HA_CONNECTION, "writeSocketService", type(HA_SENDER)),
-        SENDER_HEADER(HA_SENDER, "byteBufferHeader", "Ljava/nio/ByteBuffer;"),
-        SENDER_WRITER(HA_SENDER, "haWriter", type("store/ha/io/HAWriter")),
-        WRITE_HOOKS("store/ha/io/HAWriter", "writeHookList", "Ljava/util/List;"),
+        SENDER_HEADER(HA_SENDER, "byteBufferHeader", "Ljava/nio/ByteBuffer;", Feature.JOINED_FRAMES),
+        SENDER_WRITER(HA_SENDER, "haWriter", type("store/ha/io/HAWriter"), Feature.JOINED_FRAMES),
+        WRITE_HOOKS("store/ha/io/HAWriter", "writeHookList", "Ljava/util/List;", Feature.JOINED_FRAMES),
         READ_BUFFER(HA_CLIENT, "byteBufferRead", "Ljava/nio/ByteBuffer;"),
         READER(HA_CLIENT, "haReader", type("store/ha/io/AbstractHAReader")),
         WRITER(HA_CLIENT, "haWriter", type("store/ha/io/HAWriter")),
@@ -150,9 +160,9 @@ public final class CompatibilityTable {
         CONSUMER_OFFSETS(BROKER, "consumerOffsetManager", type(OFFSETS)),
         CHECKPOINT_OF_BROKER(BROKER, "timerCheckpoint", type("store/timer/TimerCheckpoint")),
         CHECKPOINT_OF_TIMER(TIMER, "timerCheckpoint", type("store/timer/TimerCheckpoint")),
-        TIMER_WHEEL(TIMER, "timerWheel", "L" + ROCKETMQ + WHEEL + ";"),
-        WHEEL_SLOTS(WHEEL, "byteBuffer", "Ljava/nio/ByteBuffer;"),
-        WHEEL_FILE(WHEEL, "mappedByteBuffer", "Ljava/nio/MappedByteBuffer;"),
+        TIMER_WHEEL(TIMER, "timerWheel", "L" + ROCKETMQ + WHEEL + ";", Feature.BULK_WHEEL_FLUSH),
+        WHEEL_SLOTS(WHEEL, "byteBuffer", "Ljava/nio/ByteBuffer;", Feature.BULK_WHEEL_FLUSH),
+        WHEEL_FILE(WHEEL, "mappedByteBuffer", "Ljava/nio/MappedByteBuffer;", Feature.BULK_WHEEL_FLUSH),
         TIMER_WRITE_TIME(TIMER, "currWriteTimeMs", "J"),
         TIMER_WINDOW(TIMER, "timerRollWindowSlots", "I"),
         TIMER_READ_POSITION(TIMER, "currQueueOffset", "J"),
@@ -165,18 +175,23 @@ public final class CompatibilityTable {
         POPPED(POP_BUFFER, "buffer", CONCURRENT_MAP),
         POPPED_OFFSETS(POP_BUFFER, "commitOffsets", CONCURRENT_MAP),
         TRANSACTION_METRICS(
-                BROKER, "transactionMetricsFlushService", type(METRICS_THREAD), Trait.BUSY_TRANSACTION_METRICS),
+                BROKER,
+                "transactionMetricsFlushService",
+                type(METRICS_THREAD),
+                Feature.IDLE_METRICS_THREAD,
+                Trait.BUSY_TRANSACTION_METRICS),
         TRANSACTION_OUTCOMES(
                 "broker/transaction/queue/TransactionalMessageServiceImpl",
                 "transactionalOpBatchService",
                 type("common/ServiceThread")),
 
-        COMPACTION_STORE(STORE, "compactionStore", type(COMPACTION_LOGS)),
-        COMPACTION_SERVICE(STORE, "compactionService", type("store/kv/CompactionService")),
-        COMPACTION_STORE_OF_SERVICE("store/kv/CompactionService", "compactionStore", type(COMPACTION_LOGS)),
-        COMPACTION_STATE(COMPACTION_LOG, "state", "Ljava/util/concurrent/atomic/AtomicReference;"),
-        LOAD_COMPACTION_LOG(COMPACTION_LOG, "initLogAndCq", "(Z)V"),
-        COMPACT(COMPACTION_LOG, "doCompaction", "()V"),
+        COMPACTION_STORE(STORE, "compactionStore", type(COMPACTION_LOGS), Feature.COMPACTION),
+        COMPACTION_SERVICE(STORE, "compactionService", type("store/kv/CompactionService"), Feature.COMPACTION),
+        COMPACTION_STORE_OF_SERVICE(
+                "store/kv/CompactionService", "compactionStore", type(COMPACTION_LOGS), Feature.COMPACTION),
+        COMPACTION_STATE(COMPACTION_LOG, "state", "Ljava/util/concurrent/atomic/AtomicReference;", Feature.COMPACTION),
+        LOAD_COMPACTION_LOG(COMPACTION_LOG, "initLogAndCq", "(Z)V", Feature.COMPACTION),
+        COMPACT(COMPACTION_LOG, "doCompaction", "()V", Feature.COMPACTION),
 
         REMOVE_OFFSETS(OFFSETS, "removeConsumerOffset", "(Ljava/lang/String;)V"),
         PENDING_RESETS(OFFSETS, "resetOffsetTable", "Ljava/util/concurrent/ConcurrentMap;"),
@@ -198,31 +213,60 @@ public final class CompatibilityTable {
         REPLY_CHANNELS("broker/client/ProducerManager", "clientChannelTable", Requirement.ANY_TYPE),
         HELD_POPS(POP_POLLING, "pollingMap", Requirement.ANY_TYPE),
         WOKEN_POPS(POP_POLLING, "processor", type(PROCESSOR)),
-        LITE_POPS(BROKER, "popLiteMessageProcessor", type(LITE_POP_PROCESSOR), Trait.LITE_TOPICS),
-        LITE_POLLING(LITE_POP_PROCESSOR, "popLiteLongPollingService", type(LITE_POP_POLLING), Trait.LITE_TOPICS),
-        HELD_LITE_POPS(LITE_POP_POLLING, "pollingMap", Requirement.ANY_TYPE, Trait.LITE_TOPICS),
-        WOKEN_LITE_POPS(LITE_POP_POLLING, "processor", type(PROCESSOR), Trait.LITE_TOPICS),
+        LITE_POPS(BROKER, "popLiteMessageProcessor", type(LITE_POP_PROCESSOR), Feature.LITE_TOPICS, Trait.LITE_TOPICS),
+        LITE_POLLING(
+                LITE_POP_PROCESSOR,
+                "popLiteLongPollingService",
+                type(LITE_POP_POLLING),
+                Feature.LITE_TOPICS,
+                Trait.LITE_TOPICS),
+        HELD_LITE_POPS(LITE_POP_POLLING, "pollingMap", Requirement.ANY_TYPE, Feature.LITE_TOPICS, Trait.LITE_TOPICS),
+        WOKEN_LITE_POPS(LITE_POP_POLLING, "processor", type(PROCESSOR), Feature.LITE_TOPICS, Trait.LITE_TOPICS),
         WAKE_LITE_POP(
-                LITE_POP_POLLING, "wakeUp", "(" + type("broker/longpolling/PopRequest") + ")Z", Trait.LITE_TOPICS),
+                LITE_POP_POLLING,
+                "wakeUp",
+                "(" + type("broker/longpolling/PopRequest") + ")Z",
+                Feature.LITE_TOPICS,
+                Trait.LITE_TOPICS),
         QUEUE_LOCKS(LOCKS, "mqLockTable", "Ljava/util/concurrent/ConcurrentMap;"),
         LOCK_HOLDER(LOCKS + "$LockEntry", "clientId", STRING),
         LOCK_RENEWED(LOCKS + "$LockEntry", "lastUpdateTimestamp", "J"),
         LOCK_EXPIRED(LOCKS + "$LockEntry", "isExpired", "()Z"),
         FIFO_BATCHES(BROKER, "consumerOrderInfoManager", Requirement.ANY_TYPE),
-        LITE_BATCHES(LITE_POP_PROCESSOR, "consumerOrderInfoManager", Requirement.ANY_TYPE, Trait.LITE_TOPICS),
+        LITE_BATCHES(
+                LITE_POP_PROCESSOR,
+                "consumerOrderInfoManager",
+                Requirement.ANY_TYPE,
+                Feature.LITE_TOPICS,
+                Trait.LITE_TOPICS),
         LITE_REGISTRY(
-                BROKER, "liteSubscriptionRegistry", type("broker/lite/LiteSubscriptionRegistry"), Trait.LITE_TOPICS),
+                BROKER,
+                "liteSubscriptionRegistry",
+                type("broker/lite/LiteSubscriptionRegistry"),
+                Feature.LITE_TOPICS,
+                Trait.LITE_TOPICS),
         LITE_CLIENTS(
-                LITE_SUBSCRIPTIONS, "client2Subscription", "Ljava/util/concurrent/ConcurrentMap;", Trait.LITE_TOPICS),
+                LITE_SUBSCRIPTIONS,
+                "client2Subscription",
+                "Ljava/util/concurrent/ConcurrentMap;",
+                Feature.LITE_TOPICS,
+                Trait.LITE_TOPICS),
         SUBSCRIBE_LITE(
                 LITE_SUBSCRIPTIONS,
                 "addCompleteSubscription",
                 "(" + STRING.repeat(3) + "Ljava/util/Set;J)V",
+                Feature.LITE_TOPICS,
                 Trait.LITE_TOPICS),
-        UNSUBSCRIBE_LITE(LITE_SUBSCRIPTIONS, "removeCompleteSubscription", "(" + STRING + ")V", Trait.LITE_TOPICS),
-        LITE_GROUP(LITE_SUBSCRIPTION, "group", STRING, Trait.LITE_TOPICS),
-        LITE_PARENT(LITE_SUBSCRIPTION, "topic", STRING, Trait.LITE_TOPICS),
-        LITE_QUEUES(LITE_SUBSCRIPTION, "liteTopicSet", "Ljava/util/Set;", Trait.LITE_TOPICS),
+        UNSUBSCRIBE_LITE(
+                LITE_SUBSCRIPTIONS,
+                "removeCompleteSubscription",
+                "(" + STRING + ")V",
+                Feature.LITE_TOPICS,
+                Trait.LITE_TOPICS),
+        LITE_GROUP(LITE_SUBSCRIPTION, "group", STRING, Feature.LITE_TOPICS, Trait.LITE_TOPICS),
+        LITE_PARENT(LITE_SUBSCRIPTION, "topic", STRING, Feature.LITE_TOPICS, Trait.LITE_TOPICS),
+        LITE_QUEUES(
+                LITE_SUBSCRIPTION, "liteTopicSet lmqSet", "Ljava/util/Set;", Feature.LITE_TOPICS, Trait.LITE_TOPICS),
         CONFIGURATION("broker/BrokerController", "configuration", type("remoting/Configuration")),
         REGISTER(
                 "broker/out/BrokerOuterAPI",
@@ -231,21 +275,31 @@ public final class CompatibilityTable {
                         + type("remoting/protocol/namesrv/RegisterBrokerResult")),
         TLS_CONTEXT("remoting/netty/NettyRemotingAbstract", "sslContext", "Lio/netty/handler/ssl/SslContext;"),
         TLS_WATCHER(BROKER, "fileWatchService", type("srvutil/FileWatchService")),
-        TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler")),
-        TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"));
+        TLS_DETECTOR(SERVER, "tlsModeHandler", type(SERVER + "$TlsModeHandler"), Feature.TLS_ON_DEMAND),
+        TLS_MODE(SERVER + "$TlsModeHandler", "tlsMode", type("remoting/common/TlsMode"), Feature.TLS_ON_DEMAND);
 
         final String owner;
-        final String member;
+
+        /** The names that releases give it, the earliest first. */
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        final List<String> names;
+
         final String descriptor;
+        final Feature feature;
         private final Optional<Trait> onlyWith;
 
-        Hidden(String owner, String member, String descriptor) {
-            this(owner, member, descriptor, null);
+        Hidden(String owner, String names, String descriptor) {
+            this(owner, names, descriptor, Feature.GUARANTEES);
         }
 
-        Hidden(String owner, String member, String descriptor, Trait onlyWith) {
+        Hidden(String owner, String names, String descriptor, Feature feature) {
+            this(owner, names, descriptor, feature, null);
+        }
+
+        Hidden(String owner, String names, String descriptor, Feature feature, Trait onlyWith) {
             this.owner = owner;
-            this.member = member;
+            this.names = List.of(names.split(" "));
+            this.feature = feature;
             this.descriptor = descriptor;
             this.onlyWith = Optional.ofNullable(onlyWith);
         }
@@ -344,7 +398,7 @@ public final class CompatibilityTable {
             .collect(Collectors.toUnmodifiableSet());
 
     /** The services that {@code OwnWrites} recognises by their stack frames must still make these calls themselves. */
-    static final List<Requirement> STACK_FRAMES = List.of(
+    private static final List<Requirement> STACK_FRAMES = List.of(
             mentions(TIMER, "the call of", "putMessage"),
             mentions(
                     "broker/schedule/ScheduleMessageService$DeliverDelayedMessageTimerTask",
@@ -358,7 +412,7 @@ public final class CompatibilityTable {
                     "the call of",
                     "getTransactionalMessageService"));
 
-    static final List<Requirement> CODES = List.of(
+    private static final List<Requirement> CODES = List.of(
             leavesAgentCodesFree(REQUESTS),
             constant(REQUESTS, "RECALL_MESSAGE", RECALL_MESSAGE).onlyWith(Trait.RECALLS_MESSAGES),
             constant(REQUESTS, "SEND_MESSAGE", RequestCode.SEND_MESSAGE),
@@ -439,7 +493,7 @@ public final class CompatibilityTable {
             constant(RESPONSES, "FLUSH_SLAVE_TIMEOUT", ResponseCode.FLUSH_SLAVE_TIMEOUT));
 
     /** The layouts of a message, a queue entry and the replication handshake, and the files of a store. */
-    static final List<Requirement> LAYOUTS = List.of(
+    private static final List<Requirement> LAYOUTS = List.of(
             constant(MESSAGE, "MESSAGE_MAGIC_CODE_POSITION", MessageDecoder.MESSAGE_MAGIC_CODE_POSITION),
             constant(MESSAGE, "MESSAGE_PHYSIC_OFFSET_POSITION", MessageDecoder.MESSAGE_PHYSIC_OFFSET_POSITION),
             constant(MESSAGE, "MESSAGE_MAGIC_CODE", MessageDecoder.MESSAGE_MAGIC_CODE),
@@ -478,7 +532,7 @@ public final class CompatibilityTable {
                             .split(" ")));
 
     /** Configuration keys, and other names that the agent compares or sends. */
-    static final List<Requirement> KEYS_AND_NAMES = List.of(
+    private static final List<Requirement> KEYS_AND_NAMES = List.of(
             mentions("common/BrokerConfig", "the key", "popConsumerKVServiceEnable")
                     .onlyWith(Trait.POP_PROGRESS_IN_ROCKSDB),
             mentions(STORE_CONFIG, "the key", "timerRocksDBEnable", "transRocksDBEnable")
@@ -499,7 +553,6 @@ public final class CompatibilityTable {
             mentions("common/BrokerConfig", "the key", "appendCkAsync").onlyWith(Trait.ASYNCHRONOUS_POP_CHECKPOINTS),
             mentions(STORE, "the runtime value", "commitLogMinOffset", "commitLogMaxOffset"),
             mentions(LOCKS, "the lifetime of locks", LOCK_LIFETIME_PROPERTY, "60000"),
-            mentions(COMPACTION_LOG + "$State", "the state", "NORMAL"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
             constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),
@@ -537,8 +590,6 @@ public final class CompatibilityTable {
             constant("common/PopAckConstants", "REVIVE_GROUP", PopAckConstants.REVIVE_GROUP),
             constant(NAMES, "ALL_ACK_IN_SYNC_STATE_SET", MixAll.ALL_ACK_IN_SYNC_STATE_SET),
             constant("common/KeyBuilder", "POP_ORDER_REVIVE_QUEUE", KeyBuilder.POP_ORDER_REVIVE_QUEUE),
-            constant("common/lite/LiteUtil", "LITE_TOPIC_PREFIX", LITE_QUEUE_PREFIX)
-                    .onlyWith(Trait.LITE_TOPICS),
             constant(NAMES, "MASTER_ID", MixAll.MASTER_ID),
             constant(NAMES, "RETRY_GROUP_TOPIC_PREFIX", MixAll.RETRY_GROUP_TOPIC_PREFIX),
             constant(NAMES, "DLQ_GROUP_TOPIC_PREFIX", MixAll.DLQ_GROUP_TOPIC_PREFIX),
@@ -552,6 +603,45 @@ public final class CompatibilityTable {
             constant(SERVER, "TLS_HANDLER_NAME", NettyRemotingServer.TLS_HANDLER_NAME),
             constant(
                     "remoting/protocol/RemotingCommand", "REMOTING_VERSION_KEY", RemotingCommand.REMOTING_VERSION_KEY));
+
+    static final Map<Feature, List<Requirement>> ROWS = new EnumMap<>(Map.of(
+            Feature.GUARANTEES,
+                    Stream.of(STACK_FRAMES, CODES, LAYOUTS, KEYS_AND_NAMES)
+                            .flatMap(List::stream)
+                            .toList(),
+            Feature.COMPACTION, List.of(mentions(COMPACTION_LOG + "$State", "the state", "NORMAL")),
+            Feature.LITE_TOPICS,
+                    List.of(constant("common/lite/LiteUtil", "LITE_TOPIC_PREFIX", LITE_QUEUE_PREFIX)
+                            .onlyWith(Trait.LITE_TOPICS))));
+
+    /** The methods whose behaviour the agent assumes, whether or not it calls or overrides them. */
+    static final List<Overridden> ASSUMED = Stream.of(
+                    overrides(
+                            ROCKETMQ + "store/CommitLog",
+                            "asyncPutMessage asyncPutMessages handleDiskFlushAndHA handleHA recoverNormally",
+                            "recoverAbnormally truncateDirtyFiles getConfirmOffset appendData"),
+                    overrides(ROCKETMQ + STORE, "load recover start shutdown asyncPutMessage doDispatch"),
+                    overrides(ROCKETMQ + STORE + "$CleanCommitLogService", "deleteExpiredFiles isSpaceToDelete"),
+                    overrides(ROCKETMQ + "store/AllocateMappedFileService", "mmapOperation"),
+                    overrides(ROCKETMQ + "store/ConsumeQueue", "recover putMessagePositionInfo"),
+                    overrides(ROCKETMQ + HA_SENDER, "run buildTransferHeaderBuffer transferToSlave"),
+                    overrides(ROCKETMQ + HA_CONNECTION + "$ReadSocketService$HAServerReader", "processReadResult"),
+                    overrides(ROCKETMQ + HA_CLIENT, "doTruncate transferFromMaster reportSlaveOffset"),
+                    overrides(ROCKETMQ + HA_CLIENT + "$HAClientReader", "processReadResult"),
+                    overrides(ROCKETMQ + TIMER, "recover enqueue dequeue doPut doEnqueue"),
+                    overrides(
+                            ROCKETMQ + "broker/schedule/ScheduleMessageService$DeliverDelayedMessageTimerTask",
+                            "executeOnTimeUp syncDeliver"),
+                    overrides(
+                            ROCKETMQ + "broker/processor/PopReviveService", "run consumeReviveMessage mergeAndRevive"),
+                    overrides(ROCKETMQ + POP_BUFFER, "run scan putCkToStore"),
+                    overrides(ROCKETMQ + "broker/transaction/queue/TransactionalMessageServiceImpl", "check"),
+                    overrides(
+                            ROCKETMQ + "broker/processor/SendMessageProcessor",
+                            "sendMessage sendBatchMessage handlePutMessageResult"),
+                    overrides(ROCKETMQ + LOCKS, "tryLockBatch unlockBatch"))
+            .flatMap(rows -> rows)
+            .toList();
 
     private CompatibilityTable() {}
 

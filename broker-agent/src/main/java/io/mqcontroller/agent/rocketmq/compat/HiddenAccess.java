@@ -7,9 +7,8 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads, writes and calls the hidden members of the {@link CompatibilityTable}, through handles that are resolved once. */
@@ -18,17 +17,14 @@ final class HiddenAccess {
 
     private HiddenAccess() {}
 
-    /** Resolves the handles now; returns a sentence for each that the JVM does not give. */
-    static List<String> resolveAll(List<Hidden> members) {
-        List<String> problems = new ArrayList<>();
-        for (Hidden member : members) {
-            try {
-                handle(member);
-            } catch (IllegalStateException e) {
-                problems.add(e.getMessage());
-            }
+    /** Resolves the handle now; returns a sentence if the JVM does not give it. */
+    static Optional<String> resolveNow(Hidden member) {
+        try {
+            handle(member);
+            return Optional.empty();
+        } catch (IllegalStateException e) {
+            return Optional.of(e.getMessage());
         }
-        return problems;
     }
 
     static Object get(Hidden field, Object target) {
@@ -57,7 +53,7 @@ final class HiddenAccess {
         } catch (IllegalAccessException e) {
             throw unusable(method, e);
         } catch (InvocationTargetException e) {
-            throw new IllegalStateException(method.member + " failed: " + e.getCause(), e.getCause());
+            throw new IllegalStateException(method.names.get(0) + " failed: " + e.getCause(), e.getCause());
         }
     }
 
@@ -68,15 +64,26 @@ final class HiddenAccess {
     }
 
     private static AccessibleObject resolve(Hidden hidden) {
+        for (String earlier : hidden.names.subList(0, hidden.names.size() - 1)) {
+            try {
+                return resolve(hidden, earlier);
+            } catch (IllegalStateException renamed) {
+                // The next name is tried.
+            }
+        }
+        return resolve(hidden, hidden.names.get(hidden.names.size() - 1));
+    }
+
+    private static AccessibleObject resolve(Hidden hidden, String name) {
         ClassLoader loader = HiddenAccess.class.getClassLoader();
         try {
             Class<?> owner = Class.forName((Requirement.ROCKETMQ + hidden.owner).replace('/', '.'), false, loader);
             AccessibleObject handle = hidden.descriptor.startsWith("(")
                     ? owner.getDeclaredMethod(
-                            hidden.member,
+                            name,
                             MethodType.fromMethodDescriptorString(hidden.descriptor, loader)
                                     .parameterArray())
-                    : owner.getDeclaredField(hidden.member);
+                    : owner.getDeclaredField(name);
             handle.setAccessible(true);
             return handle;
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
@@ -86,6 +93,7 @@ final class HiddenAccess {
 
     private static IllegalStateException unusable(Hidden hidden, Throwable cause) {
         return new IllegalStateException(
-                Member.describe(hidden.owner, hidden.member, hidden.descriptor) + " cannot be used: " + cause, cause);
+                Member.describe(hidden.owner, hidden.names.get(0), hidden.descriptor) + " cannot be used: " + cause,
+                cause);
     }
 }

@@ -24,13 +24,14 @@ interface Requirement {
         return (files, release) -> release.has(trait) ? problems(files, release) : Stream.empty();
     }
 
-    /** Requires an instance field or method of any visibility, declared in this very class. */
-    static Requirement member(String type, String name, String descriptor) {
-        return (files, release) -> declared(files, type, name).stream()
+    /** Requires an instance field or method of any visibility, declared in this very class under one of its names. */
+    static Requirement member(String type, List<String> names, String descriptor) {
+        return (files, release) -> names.stream()
+                        .flatMap(name -> declared(files, type, name).stream())
                         .anyMatch(member -> (member.descriptor().equals(descriptor) || descriptor.equals(ANY_TYPE))
                                 && !member.isStatic())
                 ? Stream.empty()
-                : Stream.of(Member.describe(type, name, descriptor) + " is missing");
+                : Stream.of(Member.describe(type, names.get(0), descriptor) + " is missing");
     }
 
     /** Requires the value that the compiler has copied into the agent. */

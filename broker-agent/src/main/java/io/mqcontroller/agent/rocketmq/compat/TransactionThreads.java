@@ -16,7 +16,8 @@ public final class TransactionThreads {
 
     /** When the broker is initialized; it ends the new threads as it would have ended its own. */
     public static void replaceIn(BrokerController broker) {
-        if (RocketMqRelease.running().has(Trait.BUSY_TRANSACTION_METRICS)) {
+        if (RocketMqRelease.running().has(Trait.BUSY_TRANSACTION_METRICS)
+                && Feature.IDLE_METRICS_THREAD.isAvailable()) {
             StoreInternals.replaceThread(Hidden.TRANSACTION_METRICS, broker, new MetricsSaver(broker));
         }
         // A plug-in may bring a service of its own.

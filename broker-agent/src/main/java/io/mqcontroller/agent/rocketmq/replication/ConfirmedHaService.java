@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.admission.SlaveHandshake;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
+import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -221,7 +222,9 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
         HAConnection connection = new AdmittedConnection(this, channel, epochs, handshake, progressed);
 
-        FrameJoiner.addTo(connection);
+        if (Feature.JOINED_FRAMES.isAvailable()) {
+            FrameJoiner.addTo(connection);
+        }
         // RocketMQ holds this lock while it ends all connections. It would miss one that is starting, or throw.
         synchronized (connectionList) {
             addConnection(connection);

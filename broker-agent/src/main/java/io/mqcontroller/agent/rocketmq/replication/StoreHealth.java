@@ -5,6 +5,7 @@ import io.mqcontroller.agent.spi.StoreCondition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -86,6 +87,8 @@ public final class StoreHealth implements AutoCloseable {
     private Optional<String> failedWrite() {
         if (closed) {
             return failedProbe;
+        } else if (!Files.isWritable(folder)) {
+            return Optional.of("its store cannot be written: " + folder + " is read-only or missing");
         }
         try {
             if (probe.filter(FileChannel::isOpen).isEmpty()) {

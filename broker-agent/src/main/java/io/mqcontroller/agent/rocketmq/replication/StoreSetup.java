@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.DeletedQueueEnds;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
+import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.FileQueueStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueWriteAhead;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -21,7 +22,9 @@ public final class StoreSetup {
         DispatcherLoop.addTo(store);
         store.getPutMessageHookList().add(new FlushPositionRepair(store));
         QueueWriteAhead.addTo(store);
-        DeletedQueueEnds.addTo(store);
+        if (Feature.QUEUES_IN_ROCKSDB.isAvailable()) {
+            DeletedQueueEnds.addTo(store);
+        }
         CompactedTopics.addTo(store, host);
         // Each goes to the front of the list, so the skipped message reaches the other two in the order of the log.
         ReplicatedQueues.addTo(store, host);

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.compat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
@@ -9,11 +10,13 @@ import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 
 import io.mqcontroller.agent.linkage.ClassFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,7 +39,7 @@ class CompatibilityCheckTest {
     @Test
     void theUnchangedReleaseResolves() {
         assertEquals(RELEASE, RocketMqRelease.running());
-        assertEquals(List.of(), CompatibilityCheck.problems(new DoctoredRelease(), RELEASE));
+        assertEquals(List.of(), problems(new DoctoredRelease(), RELEASE));
     }
 
     static Stream<Arguments> changes() {
@@ -103,7 +106,7 @@ class CompatibilityCheckTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("changes")
     void aChangeIsNamed(String expected, DoctoredRelease release) {
-        List<String> problems = CompatibilityCheck.problems(release, RELEASE);
+        List<String> problems = problems(release, RELEASE);
         assertTrue(problems.stream().anyMatch(problem -> problem.startsWith(expected)), problems::toString);
     }
 
@@ -114,9 +117,53 @@ class CompatibilityCheckTest {
         String missing =
                 "field TransactionMetricsFlushService BrokerController.transactionMetricsFlushService is missing";
 
-        assertEquals(List.of(missing), CompatibilityCheck.problems(release, RELEASE));
-        assertFalse(CompatibilityCheck.problems(release, new RocketMqRelease(5, 5, 1))
-                .contains(missing));
+        assertEquals(List.of(missing), problems(release, RELEASE));
+        assertFalse(problems(release, new RocketMqRelease(5, 5, 1)).contains(missing));
+    }
+
+    @Test
+    void anOptimisationThatTheReleaseBreaksIsSkippedWithAWarning() {
+        Compatibility found = CompatibilityCheck.of(
+                new DoctoredRelease()
+                        .without("store/timer/TimerWheel", "mappedByteBuffer")
+                        .without("store/timer/TimerWheel", "getAllNum")
+                        .without("store/ha/io/HAWriter", "writeHookList"),
+                RELEASE);
+        found.require(Set.of(Feature.GUARANTEES, Feature.COMPACTION));
+        assertEquals(2, found.warnings().size(), found::toString);
+        assertTrue(found.lacks(Feature.BULK_WHEEL_FLUSH) && found.lacks(Feature.JOINED_FRAMES));
+    }
+
+    @Test
+    void aFeatureThatIsSwitchedOffNeedsNothing() {
+        Compatibility found = CompatibilityCheck.of(
+                new DoctoredRelease()
+                        .without("store/kv/CompactionLog", "doCompaction")
+                        .without("store/kv/CompactionStore", "doDispatch"),
+                RELEASE);
+        found.require(Set.of(Feature.GUARANTEES, Feature.QUEUES_IN_ROCKSDB));
+        IllegalArgumentException rejection =
+                assertThrows(IllegalArgumentException.class, () -> found.require(Set.of(Feature.COMPACTION)));
+        assertTrue(rejection.getMessage().contains("starts with enableCompaction=false"), rejection::getMessage);
+    }
+
+    @Test
+    void onlyTheMethodsThatDifferAreListedAsChanged() {
+        List<String> before = AssumedMethods.lines(new DoctoredRelease(), RELEASE);
+        List<String> after = new ArrayList<>(AssumedMethods.lines(
+                new DoctoredRelease()
+                        .with(HA_SERVICE, ACC_PRIVATE, "added", "I", null)
+                        .withAccess(HA_SERVICE, "truncateInvalidMsg", ACC_PUBLIC | ACC_SYNCHRONIZED),
+                RELEASE));
+        after.removeAll(before);
+        assertEquals(1, after.size(), after::toString);
+        assertTrue(after.get(0).startsWith("AutoSwitchHAService.truncateInvalidMsg() "));
+    }
+
+    private static List<String> problems(DoctoredRelease changed, RocketMqRelease release) {
+        return CompatibilityCheck.of(changed, release).gaps().stream()
+                .map(Compatibility.Gap::text)
+                .toList();
     }
 
     /** The compiler copies a constant and leaves no reference in the class file, so only the sources show its use. */

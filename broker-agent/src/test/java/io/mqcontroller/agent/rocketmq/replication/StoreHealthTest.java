@@ -76,10 +76,10 @@ class StoreHealthTest {
     /** As without a free file descriptor, the probe's path cannot be opened again. */
     @Test
     void theProbeNeedsNoNewDescriptor() throws IOException {
-        Path root = Files.createDirectory(folder.resolve("store"));
-        StoreHealth health = healthOf(root);
+        StoreHealth health = healthOf(folder);
         health.problem();
-        Files.move(root, folder.resolve("moved"));
+        Files.delete(folder.resolve("agent-probe"));
+        Files.createDirectory(folder.resolve("agent-probe"));
         assertEquals(Optional.empty(), health.problem());
     }
 

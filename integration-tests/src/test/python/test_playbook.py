@@ -26,9 +26,11 @@ class PlaybookTest(unittest.TestCase):
     def inventory(self, numbers=(1, 2, 3), file='prod.yml', found=None, **variables):
         return Inventory([Machine({
             'name': f'h{number}', 'address': f'h{number}', 'id': f'n{number}', 'group': 'a', 'zone': '', 'replaces': '',
+            'second_group': '', 'second_broker_dir': f'{self.desk}/second', 'second_broker_settings': {},
             'lists': ['controllers', 'nameservers', 'brokers'], 'inventory': self.desk / file, 'inventory_sources': [], 'home': HOME,
             'archive': 'a.tar', 'archive_checksum': '', 'rocketmq_archive': 'r.zip', 'rocketmq_archive_checksum': '',
             'packages': [], 'state_dir': '', 'cluster': 'C', 'controller_group': 'g', 'operators': ['admin'], 'wait_minutes': 1, 'restore': '',
+            'certificate_days': 1,
             'controller_dir': f'{self.desk}/controller', 'broker_dir': f'{self.desk}/broker', 'fail_unconfirmed_sends': False,
             **{f'{kind}_settings': {} for kind in ('controller', 'namesrv', 'broker', 'kernel')},
             **{f'{kind}_java_opts': '' for kind in ('controller', 'namesrv', 'broker')},
@@ -117,6 +119,21 @@ class PlaybookTest(unittest.TestCase):
                                   ('ID="openEuler"', ['java-17-openjdk-headless']),
                                   ('ID=arch', [])):
             self.assertEqual(packages, inspection.java_packages(release))
+
+    def test_a_second_broker_shares_no_file_with_the_first(self):
+        inventory = self.inventory([1, 2], second_group='b', require_tls=True)
+        self.assertEqual([], list(checks.inventory_problems(inventory)))
+        self.assertEqual(['h1:10921', 'h2:10921'], [broker.endpoint for broker in inventory.replicas('b')])
+        rendered = self.render(inventory)
+        self.assertEqual(len(rendered.contents), len(rendered.files))
+        self.assertIn('minInSyncReplicas=1', rendered.contents['/etc/mqcontroller/broker2.conf'].replace(' ', ''))
+        self.assertIn('=-/etc/mqcontroller/broker2.env', rendered.contents['/etc/systemd/system/mqbroker2.service'])
+        self.assertEqual(self.render(self.inventory([1, 2])).digests['broker'], rendered.digests['broker'])
+
+    def test_brokers_that_would_share_a_group_a_port_or_a_directory_are_rejected(self):
+        inventory = self.inventory(second_group='a', require_tls=True, broker_settings={'haListenPort': 7, 'storePathCommitLog': '/log'})
+        for text in ('in one group', 'need port 7', 'would use /log'):
+            self.assert_reports(text, checks.inventory_problems(inventory))
 
     def test_the_order_of_hosts_changes_nothing(self):
         self.assertEqual(self.render(self.inventory()).contents, self.render(self.inventory([3, 1, 2])).contents)

@@ -26,6 +26,8 @@ mqcontroller_fail_unconfirmed_sends: false
 mqcontroller_controller_settings: {}
 mqcontroller_namesrv_settings: {}
 mqcontroller_broker_settings: {}
+# A machine's second broker gets these on top. Its listenPort is by default that of the first plus 10.
+mqcontroller_second_broker_settings: {}
 
 mqcontroller_controller_java_opts: ""
 mqcontroller_namesrv_java_opts: ""
@@ -35,6 +37,7 @@ mqcontroller_broker_java_opts: -Xms4g -Xmx4g
 # A change moves no data, so stop the service and move its directory first.
 mqcontroller_controller_dir: /var/lib/mqcontroller
 mqcontroller_broker_dir: /var/lib/rocketmq
+mqcontroller_second_broker_dir: /var/lib/rocketmq2
 
 # Your own Java, 17 or later. By default the services use such a Java on the PATH, or else in /usr/lib/jvm.
 mqcontroller_java_home: ""
@@ -64,4 +67,5 @@ mqcontroller_restore: ""
 #   mqcontroller_id               required for a controller: an id that the cluster has never used for another one
 #   mqcontroller_replaces         for a new controller: the id of the one that it replaces
 #   mqcontroller_group            required for a broker: its brokerName
+#   mqcontroller_second_group     the brokerName of a second broker on it, whose service is mqbroker2; optional
 #   mqcontroller_replaces_broker  for a new broker: the address of the lost machine whose replica it replaces

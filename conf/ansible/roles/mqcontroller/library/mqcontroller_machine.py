@@ -11,7 +11,7 @@ def run(step, kind, machine, plan, contents):
     if step == 'inspect':
         return inspect(machine)
     method = getattr(Installer(machine, plan, decode(contents) if contents else {}), step)
-    return method(machine.services[kind]) if kind else method()
+    return method(kind) if kind else method()
 
 
 def main():

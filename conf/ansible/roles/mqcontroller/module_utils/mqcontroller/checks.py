@@ -5,9 +5,10 @@ import re
 import shutil
 from collections import Counter
 from pathlib import Path
+from typing import Iterator
 
-from .inspection import is_usable_java
-from .inventory import LISTS, TOKEN
+from .inspection import is_usable_java, store_paths
+from .inventory import LISTS, SECOND_BROKER, TOKEN, Service
 from .state import State
 from .system import Failure, attempt
 
@@ -51,6 +52,23 @@ def inventory_problems(inventory):
     yield from (f'{count} controllers have the id {name}. Give each its own.' for name, count in ids.items() if count > 1)
     for machine in (service.machine for service in inventory.controllers if service.machine.replaces in ids):
         yield f'{machine.name} replaces the controller {machine.replaces}. Delete that controller from the inventory.'
+    for machine in inventory.machines:
+        if SECOND_BROKER in machine.services:
+            yield from (f'{machine.name}: {problem}' for problem in collisions(*machine.services_of('broker')))
+
+
+def collisions(first: Service, second: Service) -> Iterator[str]:
+    def paths(broker: Service) -> set:
+        return set().union(*store_paths('broker', broker.settings).values())
+
+    if first.holder == second.holder:
+        yield 'Both brokers are in one group, which would not survive this machine. Correct mqcontroller_second_group.'
+    if first.host != second.host:
+        yield 'The brokers differ in brokerIP1, but are restarted as one machine. Give them the same address.'
+    for shared in sorted(set(first.ports(first.settings)) & set(second.ports(second.settings))):
+        yield f'Both brokers need port {shared}. Give the second its own in mqcontroller_second_broker_settings.'
+    for shared in sorted(paths(first) & paths(second)):
+        yield f'Both brokers would use {shared}. Change mqcontroller_second_broker_dir or mqcontroller_second_broker_settings.'
 
 
 def workstation_problems(inventory, state):
@@ -82,7 +100,7 @@ def machine_problems(inventory, state):
         for service in machine.services.values():
             if service.found.get('has_store') and not service.installed and not state.opened_groups.exists():
                 yield (f'{machine.name}: {service.directory} has a store that this cluster did not write. Move it away, or choose'
-                       f' another mqcontroller_{service.kind}_dir.')
+                       f' another mqcontroller_{"second_broker" if service.name == SECOND_BROKER else service.kind}_dir.')
 
 
 def authority_problems(inventory, state):

@@ -74,13 +74,13 @@ class Cluster:
         replicas = {}
 
         def live_id(broker):
-            return next((replica['id'] for replica in replicas.get(broker.machine.group, [])
+            return next((replica['id'] for replica in replicas.get(broker.group, [])
                          if replica['address'] == broker.endpoint and replica['alive']), None)
 
         # A broker that was running may be waiting for its restart, which repairs it or gives it a new port.
         def unregistered():
             replicas.update((group['group'], group['replicas']) for group in self._own(self._mqctl('group', 'list')))
-            return [f'The broker {broker.endpoint} has not registered. See "journalctl -u mqbroker" there.'
+            return [f'The broker {broker.endpoint} has not registered. See "journalctl -u {broker.unit}" there.'
                     for broker in self.inventory.brokers
                     if live_id(broker) is None and (not broker.found['running'] or broker.machine.replaces_broker)]
 
@@ -112,12 +112,12 @@ class Cluster:
             released = self._next_name_server([service for service in services if service.machine.name not in restarted])
         else:
             released = self._next_of_roll(kind, services, resume=bool(restarted))
-        names = [service.machine.name for service in released]
+        names = sorted({service.machine.name for service in released})
         return {'released': names, 'restarted': restarted + names}
 
     def _next_of_roll(self, kind, services, resume):
         def roll(selected, *options, **accepted):
-            return self._mqctl('roll', '--exec=-', '--machine', ','.join(service.host for service in selected),
+            return self._mqctl('roll', '--exec=-', '--machine', ','.join(sorted({service.host for service in selected})),
                                *(['--controllers'] if kind == 'controller' else []), *options, **accepted)
 
         progress = self.state.progress_file(kind)

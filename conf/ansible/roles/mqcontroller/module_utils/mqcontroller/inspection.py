@@ -24,14 +24,14 @@ def inspect(machine):
         problems.append(f'There is no Java 17 or later in {machine.java_home or "the PATH or /usr/lib/jvm"}. Install one, and set'
                         ' mqcontroller_java_home; or name its package in mqcontroller_packages.')
     services = {}
-    for kind, service in machine.services.items():
+    for name, service in machine.services.items():
         installed = parse_settings(read(service.conf)) if is_ours(service) else {}
         process = Process(service)
         problems += [*conflicts(service, installed, process), *store_problems(service, installed)]
-        services[kind] = {
+        services[name] = {
             'settings': {key: installed[key] for key in REPORTED_KEYS if key in installed},
             'running': process.running,
-            'has_store': any(has_store(service.settings.get(key)) for key in STORE_KEYS[kind]),
+            'has_store': any(has_store(service.settings.get(key)) for key in STORE_KEYS[service.kind]),
         }
     authorities = glob.glob(f'{ETC}/*/ca.pem')
     in_use = set(authorities) & {f'{ETC}/{service.holder}/ca.pem' for service in machine.services.values()}
@@ -133,10 +133,11 @@ def store_problems(service, installed):
 
 
 def warnings(machine):
-    for kind, name in LISTS.items():
-        service = Service(machine, kind)
-        if kind not in machine.services and is_ours(service) and Process(service).running:
-            yield f'{machine.name} runs {service.unit}, but is not among the {name}. The playbook neither updates nor stops it.'
+    candidates = {f'is not among the {name}': Service(machine, kind) for kind, name in LISTS.items()}
+    candidates['has no mqcontroller_second_group'] = Service(machine, 'broker', second=True)
+    for absence, service in candidates.items():
+        if service.name not in machine.services and is_ours(service) and Process(service).running:
+            yield f'{machine.name} runs {service.unit}, but {absence}. The playbook neither updates nor stops it.'
         for path in glob.glob(os.path.dirname(service.override) + '/*.conf'):
             if path != service.override and re.search('ExecStart=|JAVA_|ROCKETMQ_HOME', read(path)):
                 yield f'{machine.name}: {path} may override the inventory.'

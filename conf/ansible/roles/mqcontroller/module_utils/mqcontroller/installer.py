@@ -39,12 +39,12 @@ class Installer:
         changes = [f'install {name}' for name in self.plan['packages'] + list(missing)]
         changes += [f'link {link}' for link in self._wrong_links()]
         changes += [f'write {file["path"]}' for file in self.plan['files'] if differs(file)]
-        for kind, service in self.machine.services.items():
+        for name, service in self.machine.services.items():
             process = Process(service)
             if self._restores(service):
                 uploads[self.plan['snapshot']] = SNAPSHOT
                 changes.append(f'restore the store of {service.unit}')
-            if not process.runs(self.plan['digests'][kind]) or kind in self.plan['interrupted']:
+            if not process.runs(self.plan['digests'][name]) or name in self.plan['interrupted']:
                 changes.append(f'{"restart" if process.running else "start"} {service.unit}')
         return {'changes': changes, 'uploads': uploads}
 
@@ -54,44 +54,55 @@ class Installer:
         for release in missing:
             unpack(upload_of(release), release)
             remove(upload_of(release))
-        broker = self.machine.services.get('broker')
-        if broker and not Process(broker).runs(self.plan['digests']['broker']):
-            with tempfile.TemporaryDirectory() as directory:
-                write(f'{directory}/broker.conf', self.contents[broker.conf], 0o600)
-                self._run('mqbroker', '--check', '-c', f'{directory}/broker.conf')
+        brokers = self.machine.services_of('broker')
+        for broker in brokers:
+            if not Process(broker).runs(self.plan['digests'][broker.name]):
+                with tempfile.TemporaryDirectory() as directory:
+                    write(f'{directory}/{broker.name}.conf', self.contents[broker.conf], 0o600)
+                    self._run('mqbroker', '--check', '-c', f'{directory}/{broker.name}.conf')
         for link, target in links.items():
             remove(link)
             os.symlink(target, link)
         written = self._write(lambda file: not file['kind'])
-        if broker and written:
+        if brokers and written:
             # systemd skips this unit in a container.
             run('systemctl', 'restart', 'systemd-sysctl')
         # Restored controllers elect among the replicas that they hear first. A broker opens no port until then.
-        if broker and self.plan['snapshot'] and not Process(broker).may_serve():
-            self._launch(broker)
+        for broker in brokers:
+            if self.plan['snapshot'] and not Process(broker).may_serve():
+                self._launch(broker)
         return {'changed': bool(missing or links or written)}
 
-    def start(self, service):
+    def start(self, kind: str) -> dict:
+        results = [self._start(service) for service in self.machine.services_of(kind)]
+        return {'changed': any(changed for changed, _ in results),
+                'outdated': [self.machine.name] if any(outdated for _, outdated in results) else []}
+
+    def _start(self, service):
         """Starts a service that serves no client. One that does, with other files than the plan's, is reported as outdated."""
         process = Process(service)
-        outdated = service.kind in self.plan['interrupted']
-        if process.runs(self.plan['digests'][service.kind]):
-            changed = self._write(lambda file: file['kind'] == service.kind)
+        outdated = service.name in self.plan['interrupted']
+        if process.runs(self.plan['digests'][service.name]):
+            changed = self._write(lambda file: file['kind'] == service.name)
             self._await_port(service)
         elif process.may_serve():
-            changed = self._write(lambda file: file['kind'] == service.kind and file['live'])
+            changed = self._write(lambda file: file['kind'] == service.name and file['live'])
             outdated = True
         else:
-            changed = self.restart(service)['changed']
+            self._launch(service)
+            self._await_port(service)
+            changed = True
         for unit in [service.unit] + (['mqcontroller-backup.timer'] if service.kind == 'controller' else []):
             if any(attempt('systemctl', question, unit).returncode for question in ('is-enabled', 'is-active')):
                 run('systemctl', 'enable', '--now', unit)
                 changed = True
-        return {'changed': changed, 'outdated': [self.machine.name] if outdated else []}
+        return changed, outdated
 
-    def restart(self, service):
-        self._launch(service)
-        self._await_port(service)
+    def restart(self, kind: str) -> dict:
+        """A roll drains a whole machine, and waits until all its brokers have restarted."""
+        for service in self.machine.services_of(kind):
+            self._launch(service)
+            self._await_port(service)
         return {'changed': True}
 
     def verify(self):
@@ -142,12 +153,12 @@ class Installer:
             shutil.chown(directory, service.user, service.user)
         os.chmod(ETC, 0o755)
         # The playbook of 0.5.0 would trust this record of its last start.
-        remove(f'{ETC}/{service.kind}.started')
+        remove(f'{ETC}/{service.name}.started')
         restores = self._restores(service)
         if restores:
             attempt('systemctl', 'stop', service.unit)
             set_aside(service.settings['controllerStorePath'])
-        self._write(lambda file: file['kind'] == service.kind)
+        self._write(lambda file: file['kind'] == service.name)
         if restores:
             self._run('mqctl', 'snapshot', 'restore', SNAPSHOT, '-c', service.conf)
             remove(SNAPSHOT)

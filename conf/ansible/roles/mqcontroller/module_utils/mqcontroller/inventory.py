@@ -12,6 +12,7 @@ TOKEN = 'controllerClusterToken'
 
 # The inventory's list for each kind of service.
 LISTS = {'controller': 'controllers', 'namesrv': 'nameservers', 'broker': 'brokers'}
+SECOND_BROKER = 'broker2'
 STORE_KEYS = {'controller': ['controllerStorePath'], 'namesrv': [], 'broker': ['storePathRootDir', 'storePathCommitLog']}
 
 
@@ -20,7 +21,7 @@ class Machine:
 
     def __init__(self, variables, found=None):
         vars(self).update(variables)
-        for name in ('id', 'replaces', 'group', 'zone'):
+        for name in ('id', 'replaces', 'group', 'second_group', 'zone'):
             setattr(self, name, '' if variables[name] is None else str(variables[name]))
         self.found = found or {}
         if isinstance(self.packages, str):
@@ -33,20 +34,27 @@ class Machine:
         try:
             self.wait_seconds = float(self.wait_minutes) * 60
             self.services = {kind: Service(self, kind) for kind, name in LISTS.items() if name in self.lists}
+            if 'broker' in self.services and self.second_group:
+                self.services[SECOND_BROKER] = Service(self, 'broker', second=True)
         except ValueError as error:
             raise Failure(f'mqcontroller_wait_minutes and the ports in the settings must be numbers: {error}') from error
+
+    def services_of(self, kind: str) -> 'list[Service]':
+        return [service for service in self.services.values() if service.kind == kind]
 
 
 class Service:
     """Describes one service. "settings" are the wanted ones, and "installed" some of those in its file on the machine."""
 
-    def __init__(self, machine, kind):
+    def __init__(self, machine, kind, second: bool = False):
         self.machine = machine
         self.kind = kind
-        self.unit = self.user = f'mq{kind}'
-        self.conf = f'{ETC}/{kind}.conf'
+        self.name = SECOND_BROKER if second else kind
+        self.unit = f'mq{self.name}'
+        self.program = self.user = f'mq{kind}'
+        self.conf = f'{ETC}/{self.name}.conf'
         self.override = f'{UNITS}/{self.unit}.service.d/ansible.conf'
-        self.found = machine.found.get('services', {}).get(kind, {})
+        self.found = machine.found.get('services', {}).get(self.name, {})
         self.installed = self.found.get('settings', {})
         if kind == 'controller':
             self.holder = f'controller-{machine.id}'
@@ -59,13 +67,16 @@ class Service:
             self.identity = {}
             own = {'listenPort': 9876}
         else:
-            self.holder = re.sub('[^A-Za-z0-9._-]', '-', f'group-{machine.cluster}-{machine.group}')
-            self.directory = machine.broker_dir
-            self.identity = {'brokerClusterName': machine.cluster, 'brokerName': machine.group}
+            self.group = machine.second_group if second else machine.group
+            self.holder = re.sub('[^A-Za-z0-9._-]', '-', f'group-{machine.cluster}-{self.group}')
+            self.directory = machine.second_broker_dir if second else machine.broker_dir
+            self.identity = {'brokerClusterName': machine.cluster, 'brokerName': self.group}
             own = {'storePathRootDir': f'{self.directory}/store', 'brokerIP1': machine.address, 'brokerIP2': machine.address}
             if machine.zone:
                 own['brokerZone'] = machine.zone
         self.settings = {**own, **getattr(machine, f'{kind}_settings')}
+        if second:
+            self.settings.update({'listenPort': self.ports(self.settings)[0] + 10, **machine.second_broker_settings})
         self.host = self.settings.get('brokerIP1', machine.address)
         self.port = self.ports(self.settings)[0]
         self.endpoint = f'{self.host}:{self.port}'
@@ -88,7 +99,7 @@ class Inventory:
         self.controllers = sorted(self.services('controller'), key=lambda service: service.machine.id)
         self.name_servers = self.services('namesrv')
         self.brokers = self.services('broker')
-        self.groups = sorted({broker.machine.group for broker in self.brokers})
+        self.groups = sorted({broker.group for broker in self.brokers})
         self.namesrv_addr = ';'.join(server.endpoint for server in self.name_servers)
         # The machine from which the variables of the whole cluster are read.
         self.common = self.controllers[0].machine if self.controllers else self.machines[0]
@@ -96,10 +107,10 @@ class Inventory:
         self.home = Path(self.common.home)
 
     def services(self, kind):
-        return [machine.services[kind] for machine in self.machines if kind in machine.services]
+        return [service for machine in self.machines for service in machine.services_of(kind)]
 
     def replicas(self, group):
-        return [broker for broker in self.brokers if broker.machine.group == group]
+        return [broker for broker in self.brokers if broker.group == group]
 
     def http_endpoints(self):
         return [f'{service.host}:{service.ports(service.settings)[1]}' for service in self.controllers]

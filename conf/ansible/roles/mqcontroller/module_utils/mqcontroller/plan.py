@@ -50,7 +50,7 @@ def plan(inventory, state, preview):
             'files': renderer.files,
             'contents': str(contents),
             'digests': renderer.digests,
-            'interrupted': [kind for kind, service in machine.services.items() if state.is_interrupted(service)],
+            'interrupted': [name for name, service in machine.services.items() if state.is_interrupted(service)],
             'snapshot': inventory.common.restore and str(inventory.path(inventory.common.restore)),
         }
     if not preview:
@@ -120,8 +120,8 @@ class Renderer:
         return (self.secured / service.holder / name).read_text(encoding='utf-8')
 
     def _add_service(self, service):
-        kind, user = service.kind, service.user
-        self._add(kind, service.conf, f'{HEADER}.\n' + getattr(self, f'_{kind}_conf')(service), 0o640, group=user)
+        kind, user = service.name, service.user
+        self._add(kind, service.conf, f'{HEADER}.\n' + getattr(self, f'_{service.kind}_conf')(service), 0o640, group=user)
         for name in ('cert.pem', 'key.pem', 'ca.pem', 'tls.properties'):
             self._add(kind, f'{ETC}/{service.holder}/{name}', self._generated(service, name), 0o600, user, user)
         if kind == 'controller':
@@ -132,24 +132,25 @@ class Renderer:
             self._add(kind, f'{UNITS}/mqcontroller-backup.service.d/ansible.conf',
                       f'{HEADER}.\n[Service]\n' + environment_line('JAVA_HOME', self.java_home), live=True)
         else:
-            self._add(kind, f'{ETC}/{kind}.env', self._generated(service, f'{kind}.env'), 0o640, group=user)
-        unit = read(self.inventory.home / f'conf/systemd/{service.unit}.service')
+            self._add(kind, f'{ETC}/{kind}.env', self._generated(service, f'{service.kind}.env'), 0o640, group=user)
+        unit = read(self.inventory.home / f'conf/systemd/{service.program}.service')
+        unit = unit.replace(f'{ETC}/{service.kind}.', f'{ETC}/{service.name}.')
         self._add(kind, f'{UNITS}/{service.unit}.service', unit)
         self._add_override(service, unit)
 
     def _add_override(self, service, unit):
         text = (f'{HEADER}.\n[Unit]\nRequiresMountsFor={service.directory}\n\n[Service]\nStateDirectory=\n'
                 f'ReadWritePaths={service.directory}\n{self._environment(service)}')
-        command = f'{self.releases["mqcontroller"]}/bin/{service.unit} -c {service.conf}'
+        command = f'{self.releases["mqcontroller"]}/bin/{service.program} -c {service.conf}'
         # systemd runs the unit that it has loaded, which may be older than the files.
         loaded = digest(unit + text + command)[:12]
-        paths = [file['path'] for file in self.files if file['kind'] == service.kind and not file['live']] + [service.override]
-        self._add(service.kind, service.override,
+        paths = [file['path'] for file in self.files if file['kind'] == service.name and not file['live']] + [service.override]
+        self._add(service.name, service.override,
                   f'{text}# The process carries the digest of the files with which it started. The playbook restarts it if that differs.\n'
                   f"ExecStart=\nExecStart=/bin/sh -c 'export {STARTED_WITH}={loaded}-$$(cat \\\n    " + ' \\\n    '.join(paths)
                   + f" \\\n    | grep -av {FOLLOWED_LINE} | sha256sum | cut -c-64); \\\n    exec {command}'\n")
         started = re.sub(f'(?m){FOLLOWED_LINE}.*\n', '', ''.join(self.contents[path] for path in paths))
-        self.digests[service.kind] = f'{loaded}-{digest(started)}'
+        self.digests[service.name] = f'{loaded}-{digest(started)}'
 
     def _environment(self, service):
         text = environment_line('JAVA_HOME', self.java_home)
@@ -175,7 +176,7 @@ class Renderer:
         # It changes what producers see, so an older inventory does not inherit it.
         if not self.machine.fail_unconfirmed_sends:
             settings.pop('failUnconfirmedSends', None)
-        if len(self.inventory.replicas(self.machine.group)) < 3:
+        if len(self.inventory.replicas(service.group)) < 3:
             settings['minInSyncReplicas'] = 1
         settings.update(service.settings)
         generated = self._generated(service, 'broker.conf')

@@ -94,7 +94,8 @@ class AgedStoreIT {
                 60,
                 () -> cluster.mqctl("group", "describe", servers.groupName()),
                 text -> text.contains("copying"));
-        assertFalse(described.contains("not connected"), described);
+        // The id of the emptied store is down.
+assertFalse(described.lines().anyMatch(line -> line.contains("not connected") && !line.contains(" down,")), described);
         servers.awaitAllInSync(600);
     }
 }

@@ -108,9 +108,10 @@ public final class EndReport implements AutoCloseable {
         return newest.getMasterEpoch() > 0;
     }
 
-    /** Whether the broker is master by record, and another replica that has all messages could take its place. */
+    /** Whether the broker is master by record, and the group would accept writes under another replica that has all messages. */
     synchronized boolean isReplaceable() {
-        return newest.getMaster() == will.brokerId()
+        return dispensable.orElse(true)
+                && newest.getMaster() == will.brokerId()
                 && newest.getMasterEpoch() == will.masterEpoch()
                 && newest.getReplicasList().stream()
                         .anyMatch(replica -> replica.getBrokerId() != will.brokerId()

@@ -122,7 +122,8 @@ public final class StandstillWatch implements Runnable {
     }
 
     private void report(LastWill master, EndReport report) {
-        if (pulse.revokedEpoch() < master.masterEpoch() && report.isReplaceable()) {
+        if (pulse.revokedEpoch() < master.masterEpoch()
+                && (report.isReplaceable() || report.successor().isPresent())) {
             pulse.revoke(master.masterEpoch());
             log.accept("broker " + master.brokerId() + " of " + master.brokerName() + ", master under epoch "
                     + master.masterEpoch() + ", is hung; its write permit is revoked");

@@ -140,14 +140,14 @@ class StandstillWatchTest {
         controller.assess(List.of());
         controller.record(1, EPOCH, List.of(1L, 2L));
         watch.start();
-        awaitRequests(KindCase.BROKER_ENDED, 1);
-
+        awaitRequests(KindCase.GROUP, 3);
+        assertEquals(0, pulse.revokedEpoch(), "its replacement would stop the group");
         controller.record(2, EPOCH + 1, List.of(2L));
         awaitRequests(
                 KindCase.BROKER_ENDED,
                 controller.requests(KindCase.BROKER_ENDED).size() + 5);
+        assertEquals(1, replaced.size());
         assertTrue(broker.isAlive());
-
         controller.assess(List.of(1L));
         assertTrue(broker.waitFor(30, TimeUnit.SECONDS), "it was not killed");
     }

@@ -35,4 +35,9 @@ public record BrokerReport(
         Objects.requireNonNull(unfit, "unfit");
         slaves = List.copyOf(slaves);
     }
+
+    /** Writes below it wait for slaves alone. */
+    long storedOffset() {
+        return Math.min(maxOffset, syncedOffset);
+    }
 }

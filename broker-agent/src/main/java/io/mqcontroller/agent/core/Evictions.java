@@ -30,6 +30,12 @@ final class Evictions {
     /** Added to the time in which the controllers find hung slaves dead. A slave may wait this long for a new topic. */
     private static final long ISOLATION_MARGIN_MS = 3_000;
 
+    /** Writes that were under way when the store failed end within this time. */
+    private static final long LAST_WRITES_MS = 1_000;
+
+    /** A client whose send fails tries again within this time. */
+    private static final long RECENT_WRITE_MS = 5_000;
+
     private static final long NOT_ISOLATED = Long.MAX_VALUE;
 
     private final SharedState shared;
@@ -49,6 +55,9 @@ final class Evictions {
     /** How far even the best slaves have lagged of late. It fades within seconds. */
     private long overloadMs;
 
+    private long fitMs;
+    private long storedOffset;
+    private long storedMs;
     private boolean keepsMembers;
     private long isolatedSinceMs = NOT_ISOLATED;
 
@@ -57,6 +66,8 @@ final class Evictions {
         limitMs = shared.settings.get(AgentKeys.STRAGGLER_MS);
         late = new LateSlaves(shared, limitMs);
         observedMs = shared.nowMs;
+        fitMs = shared.nowMs;
+        storedMs = shared.nowMs;
     }
 
     /** Takes in the broker's report. */
@@ -74,11 +85,27 @@ final class Evictions {
             observeSlave(slave, shared.report.maxOffset());
         }
         absent.forEach(id -> watch(id).absent(shared.nowMs));
+        observeOwnStore();
         compareSlaves();
         // A slave outside the set may have lost its link unnoticed, so it must join before a member leaves.
         keepsMembers = seemsIsolatedFrom(members);
         isolatedSinceMs = seemsIsolatedFrom(watches.keySet()) ? Math.min(isolatedSinceMs, shared.nowMs) : NOT_ISOLATED;
         observedMs = shared.nowMs;
+    }
+
+    private void observeOwnStore() {
+        fitMs = shared.report.unfit().isEmpty() ? shared.nowMs : fitMs;
+        storedMs = shared.report.storedOffset() > storedOffset ? shared.nowMs : storedMs;
+        storedOffset = shared.report.storedOffset();
+    }
+
+    /**
+     * Whether this master is unfit, and has stored nothing since, or nothing of late. Its own store may then be what the slaves cannot replicate, and only a
+     * member can take its place.
+     */
+    boolean suspectsOwnStore() {
+        return !shared.report.unfit().isEmpty()
+                && (storedMs - fitMs <= LAST_WRITES_MS || shared.nowMs - storedMs > RECENT_WRITE_MS);
     }
 
     private void observeSlave(SlaveProgress slave, long maxOffset) {

@@ -30,11 +30,11 @@ final class LateSlaves {
     }
 
     void observe(long slave, SlaveWatch watch) {
-        long target = Math.min(shared.report.maxOffset(), shared.report.syncedOffset());
+
         of(slave)
                 .observe(
                         watch.confirmedOffset(),
-                        applies() ? target : CommitRule.NOTHING,
+                        applies() ? shared.report.storedOffset() : CommitRule.NOTHING,
                         applies() ? watch.metadataLagMs() : 0,
                         shared.isAlive(slave) ? (LIVE_SLAVE_LIMITS - 1) * limitMs : 0,
                         shared.nowMs);

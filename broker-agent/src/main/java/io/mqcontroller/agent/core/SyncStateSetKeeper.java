@@ -268,8 +268,7 @@ final class SyncStateSetKeeper implements AgentTask {
         if (kept.awaits(member)) {
             return kept.leaveDueMs(member);
         }
-        // An unfit master's own store may be what the slaves cannot replicate, and only a member can take its place.
-        return shared.report.unfit().isEmpty() ? evictions.leaveDueMs(member) : Long.MAX_VALUE;
+        return evictions.suspectsOwnStore() ? Long.MAX_VALUE : evictions.leaveDueMs(member);
     }
 
     /**

@@ -112,7 +112,7 @@ class SyncStateSetKeeperTest {
 
     @Test
     void slaveThatIsBehindForTooLongLeavesAndCountsUntilItHasLeft() {
-agent.wanted = AckRule.WEAKER;
+        agent.wanted = AckRule.WEAKER;
         agent.master(1, 2);
         agent.lease(2_000);
         agent.slaves = List.of(slave(2, 100));
@@ -147,6 +147,19 @@ agent.wanted = AckRule.WEAKER;
         }
         agent.unfit = "";
         agent.after(100);
+        assertEquals(ids(1), altered().newSet());
+    }
+
+    @Test
+    void unfitMasterThatStillStoresWritesDoesNotWaitForAGoneSlave() {
+        agent.master(1, 2);
+        agent.lease(2_000);
+        agent.unfit = "the store is not responding";
+        agent.slaves = List.of(gone(2));
+        for (int i = 0; i < 15 && !asks(); i++) {
+            agent.maxOffset++;
+            agent.after(100);
+        }
         assertEquals(ids(1), altered().newSet());
     }
 

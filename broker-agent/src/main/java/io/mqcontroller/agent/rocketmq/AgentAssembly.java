@@ -7,6 +7,7 @@ import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
+import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreLockStandIn;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
@@ -453,13 +454,15 @@ final class AgentAssembly {
         positions.start(files, housekeeping);
         extent.start();
         agent.start();
-        BrokerAgent.daemons("mqagent-warm-up")
-                .newThread(new PromotionWarmUp(
-                        broker.getBrokerOuterAPI(),
-                        ownAddress.get(),
-                        logOf(ownAddress.get()),
-                        broker.getNettyClientConfig().isUseTLS()))
-                .start();
+        if (Feature.WARM_UP.isAvailable()) {
+            BrokerAgent.daemons("mqagent-warm-up")
+                    .newThread(new PromotionWarmUp(
+                            broker.getBrokerOuterAPI(),
+                            ownAddress.get(),
+                            logOf(ownAddress.get()),
+                            broker.getNettyClientConfig().isUseTLS()))
+                    .start();
+        }
 
         keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
         monitor.start();

@@ -15,6 +15,7 @@ public enum Feature {
     QUEUES_IN_ROCKSDB("consume queues in RocksDB", "storeType=default", "compat/DeletedQueueEnds"),
     BULK_WHEEL_FLUSH("its faster flush of the timer wheel", "", "compat/BulkFlushWheel"),
     JOINED_FRAMES("its faster replication frames", "", "replication/FrameJoiner"),
+    WARM_UP("its warm-up for a promotion", "", "warmup/"),
     TLS_ON_DEMAND("its faster start without certificates", ""),
     IDLE_METRICS_THREAD("its idle thread for transaction metrics", "", "compat/TransactionThreads$MetricsSaver");
 

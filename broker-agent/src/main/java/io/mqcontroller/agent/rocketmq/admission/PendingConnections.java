@@ -33,7 +33,7 @@ public final class PendingConnections {
     }
 
     /** Does not block. */
-    public synchronized void add(SocketChannel channel, ReplicationAdmission admission) {
+    public synchronized void add(SocketChannel channel, ReplicationAdmission admission) throws IOException {
         if (pending.size() >= MAX_PENDING) {
             // From the busiest source, so that a flood displaces itself and not a slave.
             List<InetAddress> sources = List.copyOf(pending.values());
@@ -42,8 +42,13 @@ public final class PendingConnections {
                     Comparator.comparingInt(thread -> Collections.frequency(sources, pending.get(thread)))));
         }
         Thread thread = BrokerAgent.daemons("mqagent-admission").newThread(() -> decide(channel, admission));
-        pending.put(thread, channel.socket().getInetAddress());
-        thread.start();
+        try {
+            thread.start();
+            pending.put(thread, channel.socket().getInetAddress());
+        } catch (OutOfMemoryError noThread) {
+            closeQuietly(channel);
+            throw new IOException("no thread can be started; raise TasksMax or ulimit -u", noThread);
+        }
     }
 
     /** Closes the connections that are not admitted yet. */

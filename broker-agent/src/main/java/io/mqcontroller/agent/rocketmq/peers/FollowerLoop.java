@@ -86,8 +86,9 @@ public final class FollowerLoop {
             return pauseMs;
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception | LinkageError | InternalError e) {
-            // A read of a mapped file that has been truncated throws InternalError.
+        } catch (Exception | LinkageError | InternalError | OutOfMemoryError e) {
+            // A read of a mapped file that has been truncated throws InternalError, and a start of a thread
+            // OutOfMemoryError.
             onFailure.accept(e);
             if (!ended) {
                 failures.onFailure(e, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));

@@ -24,6 +24,15 @@ public final class SpareThreads {
         POOL.prestartAllCoreThreads();
     }
 
+    /** For a task that may also run on the caller's thread, which it does if no thread can be started. */
+    public static void runHereIfNeeded(String threadName, Runnable task) {
+        try {
+            run(threadName, task);
+        } catch (OutOfMemoryError noThread) {
+            task.run();
+        }
+    }
+
     public static void run(String threadName, Runnable task) {
         POOL.execute(() -> {
             Thread.currentThread().setName(threadName);

@@ -228,7 +228,13 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         // RocketMQ holds this lock while it ends all connections. It would miss one that is starting, or throw.
         synchronized (connectionList) {
             addConnection(connection);
-            connection.start();
+            try {
+                connection.start();
+            } catch (OutOfMemoryError noThread) {
+                removeConnection(connection);
+                connection.shutdown();
+                throw new IOException("no thread can be started for a slave", noThread);
+            }
         }
         if (acceptSocketService.isStopped()) {
             connection.shutdown();

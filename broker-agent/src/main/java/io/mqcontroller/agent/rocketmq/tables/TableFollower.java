@@ -170,7 +170,7 @@ final class TableFollower {
         }
         CompletableFuture<RemotingCommand> response = poll;
         // On another thread, so that this one can abandon the request.
-        SpareThreads.run("mqagent-poll-table", () -> {
+        SpareThreads.runHereIfNeeded("mqagent-poll-table", () -> {
             try {
                 response.complete(master.call(AgentRequest.TABLE_ENTRIES, request.toBytes()));
             } catch (IOException | InterruptedException | RuntimeException e) {

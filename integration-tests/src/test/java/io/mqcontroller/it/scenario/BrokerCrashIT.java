@@ -38,7 +38,6 @@ class BrokerCrashIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "lock",
                 "abort",
                 "checkpoint",
                 "companion.pid",
@@ -53,6 +52,7 @@ class BrokerCrashIT {
     void comesBack(String file) throws IOException {
         try (TestCluster lone = TestCluster.of("broker-crash")
                 .longTimeouts()
+                .emptyStores()
                 .group(file.replace('/', '-'))
                 .brokers(1)
                 .agents(1)

@@ -67,7 +67,7 @@ public final class MasterService implements MovingAddress {
 
     void start(long periodMs) {
         thread.execute(this::warmUp);
-        thread.scheduleWithFixedDelay(AgentFailure.ifEnds(this::check), periodMs, periodMs, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.logged(this::check, log), periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /** Loads TLS and JSON, and reveals a missing permission, before a failover depends on them. */

@@ -4,7 +4,7 @@ import io.mqcontroller.agent.spi.AgentListener;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Reports that a thread or periodic task of the agent has ended, and that nothing starts it again. It reaches the handler of uncaught
+ * Reports that a thread or task that the broker needs has ended, and that nothing starts it again. It reaches the handler of uncaught
  * exceptions, which ends the process, so that its supervisor restarts the broker.
  */
 @NullMarked
@@ -15,7 +15,7 @@ public final class AgentFailure extends Error {
         super("the agent's thread " + Thread.currentThread().getName() + " has failed: " + cause, cause);
     }
 
-    /** Wraps the body of a thread that must not end early, or a periodic task. An executor would end such a task silently. */
+    /** Wraps the body of a thread that must not end early, or a task without which the broker must not run. An executor would end it silently. */
     public static Runnable ifEnds(Runnable work) {
         return () -> {
             try {
@@ -27,15 +27,14 @@ public final class AgentFailure extends Error {
         };
     }
 
-    /** Wraps a periodic task whose next run may succeed. Only an {@link Error} counts as its end, unless it comes from a mapped file that was
-     * truncated or has no disk space. */
-    public static Runnable ifBreaks(Runnable task, AgentListener log) {
-        return ifEnds(() -> {
+    /** Wraps a periodic task, whose next run may succeed whatever this one lacked: a page of a mapped file, memory or a thread. */
+    public static Runnable logged(Runnable task, AgentListener log) {
+        return () -> {
             try {
                 task.run();
-            } catch (RuntimeException | InternalError e) {
+            } catch (RuntimeException | Error e) {
                 log.warn("a periodic task has failed, and runs again", e);
             }
-        });
+        };
     }
 }

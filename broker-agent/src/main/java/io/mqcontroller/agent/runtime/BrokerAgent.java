@@ -144,7 +144,7 @@ public final class BrokerAgent {
         disk.scheduleWithFixedDelay(
                 AgentFailure.ifEnds(probe), PROBE_PERIOD_MS, PROBE_PERIOD_MS, TimeUnit.MILLISECONDS);
         disk.scheduleWithFixedDelay(
-                AgentFailure.ifBreaks(() -> tell(new AgentEvent.ControllersResolved(controllers.now())), listener),
+                AgentFailure.logged(() -> tell(new AgentEvent.ControllersResolved(controllers.now())), listener),
                 resolvePeriodMs,
                 resolvePeriodMs,
                 TimeUnit.MILLISECONDS);

@@ -43,7 +43,7 @@ public final class WorkMonitor {
             sample(Clock.monotonicMs());
             afterSample.accept(progress);
         };
-        thread.scheduleWithFixedDelay(AgentFailure.ifBreaks(sample, log), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.logged(sample, log), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     /** The steps that are under way. */

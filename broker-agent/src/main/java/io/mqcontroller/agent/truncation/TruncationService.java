@@ -64,7 +64,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(AgentFailure.ifEnds(this::poll), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.logged(this::poll, host.log()), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Whether the tail in this directory is known to be harmless, resent or dismissed. Any thread. */

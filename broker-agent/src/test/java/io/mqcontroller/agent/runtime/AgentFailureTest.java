@@ -1,12 +1,11 @@
 package io.mqcontroller.agent.runtime;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.spi.AgentListener;
 import java.lang.reflect.Proxy;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,12 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class AgentFailureTest {
-    private final BlockingQueue<Throwable> uncaught = new LinkedBlockingQueue<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task);
-        thread.setUncaughtExceptionHandler((ended, cause) -> uncaught.add(cause));
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
     @AfterEach
     void stop() {
@@ -29,7 +23,7 @@ class AgentFailureTest {
     }
 
     @Test
-    void aPeriodicTaskOutlivesAnExceptionButNotAnError() throws InterruptedException {
+    void aPeriodicTaskIsLoggedAndRunsAgainWhateverItThrows() throws InterruptedException {
         AtomicInteger runs = new AtomicInteger();
         Runnable task = () -> {
             if (runs.incrementAndGet() == 1) {
@@ -37,14 +31,17 @@ class AgentFailureTest {
             } else if (runs.get() == 2) {
                 throw new InternalError("a fault occurred in an unsafe memory access operation");
             }
-            throw new StackOverflowError("stays");
+            throw new OutOfMemoryError("unable to create native thread");
         };
-        AgentListener silent = (AgentListener) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {AgentListener.class}, (proxy, method, arguments) -> null);
+        CountDownLatch warnings = new CountDownLatch(4);
+        AgentListener log = (AgentListener) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {AgentListener.class}, (proxy, method, arguments) -> {
+                    warnings.countDown();
+                    return null;
+                });
 
-        timer.scheduleWithFixedDelay(AgentFailure.ifBreaks(task, silent), 0, 1, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(AgentFailure.logged(task, log), 0, 1, TimeUnit.MILLISECONDS);
 
-        AgentFailure failure = assertInstanceOf(AgentFailure.class, uncaught.poll(60, TimeUnit.SECONDS));
-        assertInstanceOf(StackOverflowError.class, failure.getCause());
+        assertTrue(warnings.await(10, TimeUnit.SECONDS));
     }
 }

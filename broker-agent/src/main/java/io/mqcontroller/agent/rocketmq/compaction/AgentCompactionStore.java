@@ -63,7 +63,7 @@ final class AgentCompactionStore extends CompactionStore {
         }
         getCompactionSchedule()
                 .scheduleWithFixedDelay(
-                        AgentFailure.ifBreaks(this::sweep, new BrokerLog()),
+                        AgentFailure.logged(this::sweep, new BrokerLog()),
                         SWEEP_PERIOD_MS,
                         SWEEP_PERIOD_MS,
                         TimeUnit.MILLISECONDS);
@@ -95,7 +95,7 @@ final class AgentCompactionStore extends CompactionStore {
             long periodMs = 1L + intervalMs + ThreadLocalRandom.current().nextInt(Math.max(1, intervalMs));
             getCompactionSchedule()
                     .scheduleWithFixedDelay(
-                            AgentFailure.ifBreaks(queue::compact, new BrokerLog()),
+                            AgentFailure.logged(queue::compact, new BrokerLog()),
                             periodMs,
                             periodMs,
                             TimeUnit.MILLISECONDS);

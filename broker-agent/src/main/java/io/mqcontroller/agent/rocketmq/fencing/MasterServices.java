@@ -188,7 +188,7 @@ public final class MasterServices {
         // changeScheduleServiceStatus would wait for the broker's monitor, which a registration can hold.
         broker.getScheduleMessageService().stop();
         thread.scheduleWithFixedDelay(
-                AgentFailure.ifBreaks(this::forgetPopsIfFenced, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
+                AgentFailure.logged(this::forgetPopsIfFenced, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
     }
 
     /** At its end RocketMQ tries for 90 s to write down what was popped. No offset is committed for that, so it is popped again. */

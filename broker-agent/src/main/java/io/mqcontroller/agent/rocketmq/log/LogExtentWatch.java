@@ -68,7 +68,7 @@ public final class LogExtentWatch {
     public void scan(long nowWallMs) {
         try {
             backlogOffset = backlog.find(nowWallMs);
-        } catch (RuntimeException | InternalError e) {
+        } catch (RuntimeException | Error e) {
             // Files may be truncated or deleted meanwhile. Until the next scan the whole log counts as unconsumed.
             LOG.debug("agent: the backlog can't be determined now", e);
             backlogOffset = 0;

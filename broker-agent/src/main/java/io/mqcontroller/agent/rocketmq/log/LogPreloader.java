@@ -44,7 +44,7 @@ public final class LogPreloader implements AutoCloseable {
 
     public void start() {
         timer.scheduleWithFixedDelay(
-                AgentFailure.ifBreaks(this::preload, new BrokerLog()), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+                AgentFailure.logged(this::preload, new BrokerLog()), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     void preload() {

@@ -80,7 +80,7 @@ public final class ServicePositions implements ReplicatedState {
 
     private static void repeat(ScheduledExecutorService thread, Runnable task, long periodMs) {
         thread.scheduleWithFixedDelay(
-                AgentFailure.ifBreaks(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
+                AgentFailure.logged(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     void updateHold() {

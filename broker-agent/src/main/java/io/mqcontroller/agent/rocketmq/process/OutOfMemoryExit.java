@@ -3,11 +3,13 @@ package io.mqcontroller.agent.rocketmq.process;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.concurrent.ThreadPoolExecutor;
 
 /**
  * Extends {@code -XX:+ExitOnOutOfMemoryError} to memory outside the heap and to threads that can't be made, for which the JVM ends only
- * the thread that asked. RocketMQ starts none of its threads anew: a master would go on with its heartbeats, and never serve a slave
- * again, or fill a queue.
+ * the thread that asked. RocketMQ starts none of its service threads anew: a master would go on with its heartbeats, and never serve a
+ * slave again, or fill a queue. A pool does replace its workers, so the loss of one ends nothing.
  *
  * <p>It also ends the process at an {@link AgentFailure}.
  */
@@ -22,13 +24,19 @@ public final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler {
         System.err.print("Exception in thread \"" + thread.getName() + "\" ");
         cause.printStackTrace(System.err);
         // As after a kill: a graceful stop needs threads, memory and the agent.
-        if (cause instanceof OutOfMemoryError && isWanted()) {
+        if (cause instanceof OutOfMemoryError && !endedWorkerOfPool(cause) && isWanted()) {
             System.err.println("mqbroker: exiting because it is out of memory: " + cause.getMessage());
             Runtime.getRuntime().halt(EXIT_CODE);
         } else if (cause instanceof AgentFailure && !isStopping()) {
             System.err.println("mqbroker: exiting because " + cause.getMessage());
             Runtime.getRuntime().halt(cause.getCause() instanceof OutOfMemoryError ? EXIT_CODE : EXIT_AGENT_FAILED);
         }
+    }
+
+    private static boolean endedWorkerOfPool(Throwable cause) {
+        return Arrays.stream(cause.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(ThreadPoolExecutor.class.getName())
+                        && frame.getMethodName().equals("runWorker"));
     }
 
     /** A graceful stop must finish closing the store. */

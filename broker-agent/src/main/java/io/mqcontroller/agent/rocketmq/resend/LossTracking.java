@@ -72,7 +72,7 @@ public final class LossTracking implements AutoCloseable {
     public void start() {
         updateWatermark();
         timer.scheduleWithFixedDelay(
-                AgentFailure.ifBreaks(this::updateWatermark, new BrokerLog()),
+                AgentFailure.logged(this::updateWatermark, new BrokerLog()),
                 WATERMARK_PERIOD_MS,
                 WATERMARK_PERIOD_MS,
                 TimeUnit.MILLISECONDS);

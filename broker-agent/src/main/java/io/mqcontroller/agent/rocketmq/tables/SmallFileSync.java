@@ -23,7 +23,7 @@ public final class SmallFileSync {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(AgentFailure.ifBreaks(this::sync, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(AgentFailure.logged(this::sync, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
     }
 
     public void syncSoon() {

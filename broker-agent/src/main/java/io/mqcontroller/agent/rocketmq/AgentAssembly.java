@@ -203,7 +203,11 @@ final class AgentAssembly {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         toClients = new AgentBroker2Client(broker, forwarding::expectsClients);
         health = StoreHealth.of(store);
-        damageReports = new DamageReports(GroupIdentity.of(names), replication::getSyncStateSet, this::onDamageFound);
+        damageReports = new DamageReports(
+                GroupIdentity.of(names),
+                replication::getSyncStateSet,
+                store.getMessageStoreConfig()::getMinInSyncReplicas,
+                this::onDamageFound);
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
         monitor = new HealthMonitor(
@@ -423,7 +427,7 @@ final class AgentAssembly {
     private void repeat(Runnable task, long periodMs) {
         broker.getScheduledExecutorService()
                 .scheduleWithFixedDelay(
-                        AgentFailure.ifBreaks(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
+                        AgentFailure.logged(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     private void checkRebuild() {

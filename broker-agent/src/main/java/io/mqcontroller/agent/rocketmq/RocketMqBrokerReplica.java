@@ -169,8 +169,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         Set<Long> members = replication.getSyncStateSet();
         List<SlaveProgress> slaves = new ArrayList<>();
         for (AutoSwitchHAConnection slave : replicating()) {
-            // A slave whose log is damaged counts as gone until it is repaired.
-            if (!damageReports.isDamaged(slave.getSlaveId())
+            if (!damageReports.keepsOut(slave.getSlaveId())
                     && replication
                             .states()
                             .admits(new ReplicatedState.Slave(

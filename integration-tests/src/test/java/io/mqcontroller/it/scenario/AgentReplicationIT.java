@@ -9,8 +9,6 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.history.Send;
 import io.mqcontroller.it.load.Workload;
-import io.mqcontroller.it.operator.AdminTool;
-import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.remoting.RemotingClient;
 import java.io.IOException;
 import java.util.List;
@@ -135,22 +133,5 @@ class AgentReplicationIT extends ClusterScenario {
                 .filter(id -> !view.isMaster(id))
                 .findFirst()
                 .orElseThrow());
-    }
-
-    /** As an operator does while the broker runs. */
-    private void setMinInSyncReplicas(Broker broker, int count) {
-        String answer = new AdminTool(
-                        Checkout.NEWEST_RELEASE,
-                        cluster.folder(),
-                        cluster.nameServer().address())
-                .run(
-                        "updateBrokerConfig",
-                        "-b",
-                        broker.address(),
-                        "-k",
-                        "minInSyncReplicas",
-                        "-v",
-                        Integer.toString(count));
-        assertTrue(answer.contains("success"), answer);
     }
 }

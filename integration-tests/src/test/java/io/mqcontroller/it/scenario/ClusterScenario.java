@@ -1,6 +1,11 @@
 package io.mqcontroller.it.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.operator.AdminTool;
+import io.mqcontroller.it.process.Checkout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,5 +41,22 @@ abstract class ClusterScenario {
     @BeforeEach
     void healCluster() {
         cluster.heal();
+    }
+
+    /** As an operator does while the broker runs. */
+    void setMinInSyncReplicas(Broker broker, int count) {
+        String answer = new AdminTool(
+                        Checkout.NEWEST_RELEASE,
+                        cluster.folder(),
+                        cluster.nameServer().address())
+                .run(
+                        "updateBrokerConfig",
+                        "-b",
+                        broker.address(),
+                        "-k",
+                        "minInSyncReplicas",
+                        "-v",
+                        Integer.toString(count));
+        assertTrue(answer.contains("success"), answer);
     }
 }

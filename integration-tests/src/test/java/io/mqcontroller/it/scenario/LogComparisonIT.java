@@ -112,6 +112,23 @@ class LogComparisonIT extends ClusterScenario {
         workload.finishAndCheck();
     }
 
+    @Test
+    @Order(4)
+    void aDamagedSlaveStaysInTheSetIfTheGroupWouldStopWithoutIt() throws IOException {
+        cluster.brokers().forEach(broker -> setMinInSyncReplicas(broker, 2));
+        GroupView before = cluster.awaitAllInSync();
+        // In the body of a large message, and in both logs, so that no repair is possible.
+        long offset = 3L * FILE_BYTES - begin % FILE_BYTES + 500_000;
+        damage(cluster.master(), offset);
+        damage(slave(), offset + 5);
+
+        Result compared = mqctl("group", "compare", TestCluster.GROUP, "--full");
+
+        assertEquals(1, compared.exitCode(), compared::toString);
+        ClientProcess.fill(cluster.folder(), cluster.nameServer().address(), "much", 20);
+        assertEquals(before.setEpoch(), cluster.awaitAllInSync().setEpoch());
+    }
+
     private Result mqctl(String... arguments) {
         return new OperatorCommand(
                         cluster.folder(), cluster.controllers().nodes().get(0).address())

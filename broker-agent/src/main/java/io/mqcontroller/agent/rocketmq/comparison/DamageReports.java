@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -34,28 +35,41 @@ public final class DamageReports implements NettyRequestProcessor {
 
     private final GroupIdentity group;
     private final Supplier<Set<Long>> syncStateSet;
+    private final IntSupplier minimum;
     private final Consumer<ByteRange> ownDamage;
     private final Map<Long, Long> damagedSlaves = new ConcurrentHashMap<>();
 
     /**
      * @param syncStateSet the set that counts for acknowledgements now
+     * @param minimum the fewest members with which the master accepts writes
      * @param ownDamage gets each range that a slave finds damaged in this broker's log; must not block
      */
-    public DamageReports(GroupIdentity group, Supplier<Set<Long>> syncStateSet, Consumer<ByteRange> ownDamage) {
+    public DamageReports(
+            GroupIdentity group, Supplier<Set<Long>> syncStateSet, IntSupplier minimum, Consumer<ByteRange> ownDamage) {
         this.group = group;
         this.syncStateSet = syncStateSet;
+        this.minimum = minimum;
         this.ownDamage = ownDamage;
     }
 
+    /** A damaged slave still stores new messages, so it is kept out of the SyncStateSet only if the group can write without it. */
+    public boolean keepsOut(long slave) {
+        return isDamaged(slave)
+                && syncStateSet.get().stream()
+                                .filter(member -> !isDamaged(member))
+                                .count()
+                        >= minimum.getAsInt();
+    }
+
     /** Whether this slave has reported that its log is damaged, and not yet that it is repaired. */
-    public boolean isDamaged(long slave) {
+    boolean isDamaged(long slave) {
         Long toldNanos = damagedSlaves.get(slave);
         return toldNanos != null && System.nanoTime() - toldNanos < FORGOTTEN_AFTER_NANOS;
     }
 
     /**
-     * Reports to the master whether this slave's log is damaged; returns whether the slave still counts for
-     * acknowledgements.
+     * Reports to the master whether this slave's log is damaged; returns whether the slave has yet to leave the
+     * SyncStateSet.
      */
     boolean tell(RemotingClient client, SlaveRole role, boolean damaged) throws IOException, InterruptedException {
         RemotingCommand request = notice(role);
@@ -101,7 +115,7 @@ public final class DamageReports implements NettyRequestProcessor {
                 damagedSlaves.remove(slave);
             }
             RemotingCommand answer = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-            answer.addExtField(IN_SYNC, Boolean.toString(syncStateSet.get().contains(slave)));
+            answer.addExtField(IN_SYNC, Boolean.toString(syncStateSet.get().contains(slave) && keepsOut(slave)));
             return answer;
         } catch (IllegalArgumentException e) {
             return RemotingCommand.createResponseCommand(

@@ -50,7 +50,8 @@ class ComparisonFormatsGoldenTest {
     @Test
     void damageReportsKeepTheirFields() {
         List<ByteRange> ownDamage = new ArrayList<>();
-        DamageReports master = new DamageReports(new GroupIdentity("c", "g"), () -> Set.of(2L), ownDamage::add);
+        DamageReports master =
+                new DamageReports(new GroupIdentity("c", "g"), () -> Set.of(1L, 2L), () -> 1, ownDamage::add);
 
         assertEquals(
                 "true",

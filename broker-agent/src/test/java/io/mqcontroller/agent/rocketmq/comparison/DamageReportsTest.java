@@ -20,7 +20,9 @@ class DamageReportsTest {
     private static final GroupIdentity GROUP = new GroupIdentity("c", "g");
 
     private final List<ByteRange> ownDamage = new ArrayList<>();
-    private final DamageReports damageReports = new DamageReports(GROUP, () -> Set.of(1L, 2L), ownDamage::add);
+    private int minimum = 1;
+    private final DamageReports damageReports =
+            new DamageReports(GROUP, () -> Set.of(1L, 2L), () -> minimum, ownDamage::add);
 
     private RemotingCommand told(Map<String, String> fields) throws Exception {
         RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
@@ -37,6 +39,18 @@ class DamageReportsTest {
         assertFalse(damageReports.isDamaged(3));
         told(Map.of("group", "g", "slave", "2", "damaged", "false"));
         assertFalse(damageReports.isDamaged(2));
+    }
+
+    @Test
+    void aDamagedSlaveIsKeptOutOnlyWhileEnoughMembersRemain() throws Exception {
+        Map<String, String> report = Map.of("group", "g", "slave", "2", "damaged", "true");
+        told(report);
+        assertTrue(damageReports.keepsOut(2));
+
+        minimum = 2;
+
+        assertFalse(damageReports.keepsOut(2));
+        assertEquals("false", told(report).getExtFields().get("inSync"), "its repair need not wait");
     }
 
     @Test

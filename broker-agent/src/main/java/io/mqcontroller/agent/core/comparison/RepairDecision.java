@@ -14,7 +14,7 @@ public enum RepairDecision {
     /**
      * @param ownWhole the slave's messages there pass their checksums
      * @param masterWhole the master's do
-     * @param sameLayout of whole ones: they begin at the same places. What differs is then nothing that the checksum
+     * @param sameLayout of whole ones: they have the same positions and bodies. What differs is then nothing that the checksum
      *     covers, and the master's count: consumers have read them
      */
     public static RepairDecision of(boolean ownWhole, boolean masterWhole, boolean sameLayout) {

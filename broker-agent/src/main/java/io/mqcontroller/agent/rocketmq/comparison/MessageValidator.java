@@ -22,7 +22,7 @@ final class MessageValidator {
      * The result of a check.
      *
      * @param whole all messages are there, and pass their checksums
-     * @param layout of whole ones: the same for messages that begin at the same places
+     * @param layout of whole ones: the same for messages with the same positions and bodies
      * @param zeros in their topics and properties
      */
     record Check(boolean whole, long layout, long zeros) {
@@ -51,7 +51,10 @@ final class MessageValidator {
                 return Check.DAMAGED;
             }
             zeros += message.get().zerosAfterBody();
-            layout.update(ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
+            layout.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                    .putLong(offset)
+                    .putInt(header.bodyChecksum())
+                    .flip());
             offset += header.size();
         }
         return new Check(true, layout.getValue(), zeros);

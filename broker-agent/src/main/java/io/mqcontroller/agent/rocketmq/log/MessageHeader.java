@@ -25,6 +25,11 @@ public final class MessageHeader {
         return bytes.getInt(0);
     }
 
+    /** Of a complete header. */
+    public int bodyChecksum() {
+        return bytes.getInt(MIN_BYTES);
+    }
+
     public boolean isComplete() {
         return bytes.limit() >= BYTES;
     }

@@ -16,6 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -185,6 +188,17 @@ class LogRepairTest {
         assertEquals(RepairDecision.COPY_FROM_MASTER, judge(range));
         assertTrue(copyAgain(range));
         assertEqualFiles();
+    }
+
+    /** Messages of one size lie at the same positions in any log. */
+    @Test
+    void anotherIntactMessageOfTheSameSizeIsNotOverwritten() throws Exception {
+        MessageExt other = MessageDecoder.decode(ByteBuffer.wrap(slave.read(0, 4_096)));
+        other.getBody()[0]++;
+        other.setBodyCRC(UtilAll.crc32(other.getBody()));
+        slave.damage(0, MessageDecoder.encode(other, false));
+
+        assertEquals(RepairDecision.OTHER_MESSAGES, judge(differences().get(0)));
     }
 
     @Test

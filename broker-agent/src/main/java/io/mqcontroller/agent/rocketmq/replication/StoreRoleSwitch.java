@@ -5,12 +5,9 @@ import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.logging.org.slf4j.Logger;
-import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.ha.HAClient;
@@ -22,7 +19,6 @@ import org.rocksdb.RocksDBException;
  * thread; the role may be read from any. A switch that failed leaves no role, and can be repeated.
  */
 public final class StoreRoleSwitch {
-    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long NOTHING_WRITTEN = -1;
 
     private final DefaultMessageStore store;
@@ -210,11 +206,8 @@ public final class StoreRoleSwitch {
         if (readableUntil == NOTHING_WRITTEN) {
             return;
         }
-        OptionalLong end = LogTail.firstUnreadable(store, readableUntil);
-        if (end.isPresent()) {
-            StoreTruncation.cut(store, end.getAsLong());
-            LOG.warn("agent: the commit log is unreadable from offset {}, and was truncated there", end.getAsLong());
-        }
+        LogTail.firstUnreadable(store, readableUntil)
+                .ifPresent(from -> TornTailRepair.truncate(store, replication.savedRanges(), from));
         readableUntil = NOTHING_WRITTEN;
     }
 

@@ -43,22 +43,24 @@ final class TornTailRepair implements CommitLogDispatcher {
                 .orElseThrow();
     }
 
-    /** The bytes are not saved as a tail, because a resend would deliver the torn message. */
     void run(SavedRanges saved) throws IOException, InterruptedException {
         readCheckpoint();
         OptionalLong torn = new TornTail(store, flushedWallMs).find();
-        if (torn.isEmpty()) {
-            return;
+        if (torn.isPresent()) {
+            truncate(store, saved, torn.getAsLong());
         }
-        long from = torn.getAsLong();
+    }
+
+    /** The bytes are not saved as a tail, because a resend would deliver the torn message. */
+    static void truncate(DefaultMessageStore store, SavedRanges saved, long from) {
         LOG.warn(
                 "agent: event=torn_tail the message at offset {} is incomplete; truncating the commit log there", from);
         try {
             LOG.info(
                     "agent: the torn tail is kept in {}",
                     saved.saveRange(from, store.getMaxPhyOffset(), Instant.now()));
-        } catch (IOException e) {
-            // A full disk tears messages too, and must not prevent the start.
+        } catch (IOException | InternalError e) {
+            // A full disk tears messages too, and leaves pages that cannot be read.
             LOG.warn("agent: cannot save the torn tail", e);
         }
         StoreTruncation.cut(store, from);

@@ -3,9 +3,12 @@ package io.mqcontroller.agent.rocketmq.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +88,23 @@ class TornTailTest extends StoreScenario {
         master.restart(true);
 
         assertEquals(padded, master.ranges().end());
+    }
+
+    @Test
+    void aFormerMasterSavesWhatItCannotRead() throws Exception {
+        master.zeroFrom(begin + 200);
+        slave.lead(2, Set.of(2L));
+
+        master.follow(slave, 2);
+
+        master.awaitAllOf(slave);
+        master.assertSameAs(slave);
+        try (Stream<Path> saved = Files.list(master.folder().resolve("cut-off"))) {
+            assertEquals(
+                    1,
+                    saved.filter(path -> path.toString().endsWith("-overwritten-" + begin))
+                            .count());
+        }
     }
 
     /** An unmodified broker keeps it, as does an earlier agent. */

@@ -1,16 +1,15 @@
 package io.mqcontroller.aged;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the first file of the index by key, which is sparse. Further keys are left to the broker. */
 @NullMarked
-final class KeyIndex {
+final class KeyIndex implements Closeable {
     private static final int HEADER_BYTES = 40;
     private static final int ENTRY_BYTES = 20;
 
@@ -24,9 +23,7 @@ final class KeyIndex {
         slots = layout.indexSlots();
         entries = layout.indexEntries();
         Path path = Files.createDirectories(layout.root().resolve("index")).resolve("20200101000000000");
-        try (RandomAccessFile created = new RandomAccessFile(path.toFile(), "rw")) {
-            file = created.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, offsetOf(entries));
-        }
+        file = SparseFile.map(path, offsetOf(entries));
     }
 
     void add(String topic, String key, long position, long storedMs) {
@@ -47,6 +44,11 @@ final class KeyIndex {
                 .putInt(previous);
         file.putInt(slot, next++);
         file.putLong(8, storedMs).putLong(24, position).putInt(32, usedSlots).putInt(36, next);
+    }
+
+    @Override
+    public void close() throws IOException {
+        SparseFile.unmap(file);
     }
 
     private int offsetOf(int entry) {

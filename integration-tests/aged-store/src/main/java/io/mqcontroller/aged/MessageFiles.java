@@ -122,6 +122,7 @@ final class MessageFiles implements Closeable {
     @Override
     public void close() throws IOException {
         log.close();
+        index.close();
         for (Map.Entry<Queue, ByteArrayOutputStream> queue : queues.entrySet()) {
             byte[] entries = queue.getValue().toByteArray();
             try (FileSeries files = filesOf(queue.getKey(), firstOffset)) {

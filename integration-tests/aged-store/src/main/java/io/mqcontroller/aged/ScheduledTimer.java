@@ -2,9 +2,7 @@ package io.mqcontroller.aged;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the log, the wheel and the checkpoint of a timer that has scheduled all its messages, and delivered those that were due. */
@@ -31,10 +29,7 @@ final class ScheduledTimer implements Closeable {
         this.nowMs = nowMs;
         this.queueOffset = queueOffset;
         log = new FileSeries(layout.root().resolve("timerlog"), layout.timerFileBytes(), 0);
-        try (RandomAccessFile sparse =
-                new RandomAccessFile(layout.root().resolve("timerwheel").toFile(), "rw")) {
-            wheel = sparse.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, (long) SLOTS * SLOT_BYTES);
-        }
+        wheel = SparseFile.map(layout.root().resolve("timerwheel"), (long) SLOTS * SLOT_BYTES);
     }
 
     /** @param dueMs a whole second, less than two days after {@code storedMs} */
@@ -63,6 +58,7 @@ final class ScheduledTimer implements Closeable {
     @Override
     public void close() throws IOException {
         log.close();
+        SparseFile.unmap(wheel);
         FileSeries.writeLongs(
                 layout.root().resolve("config/timercheck"),
                 nowMs / 1_000 * 1_000,

@@ -21,14 +21,22 @@ class PlaybookPairsIT {
             playbook.setBrokerKey("maxMessageSize", "4096");
             playbook.run();
             playbook.assertRunChangesNothing();
-            site.await(WORKSTATION, "mqadmin getBrokerConfig -c DefaultCluster | grep -c 'maxMessageSize *= *4096'", "^4");
-            site.await(WORKSTATION, "mqctl group list", "(?s)(?=.*10.0.0.1:109)(?=.*10.0.0.2:109)");
+            site.await(
+                    WORKSTATION, "mqadmin getBrokerConfig -c DefaultCluster | grep -c 'maxMessageSize *= *4096'", "^4");
+            site.await(WORKSTATION, "mqctl balance --yes", "");
+            site.await(
+                    WORKSTATION,
+                    "for group in broker-a broker-b; do mqctl group describe $group -o plain; done | grep -P '\\tmaster'",
+                    "(?s)(?=.*10.0.0.1:)(?=.*10.0.0.2:)");
             site.await(WORKSTATION, "mqadmin updateTopic -c DefaultCluster -t pairs", "success");
 
             site.powerOff("10.0.0.1");
 
             for (String group : List.of("broker-a", "broker-b")) {
-                site.await(WORKSTATION, "mqadmin sendMessage -n 10.0.0.3:9876 -t pairs -p hello -i 0 -b " + group, "SEND_OK");
+                site.await(
+                        WORKSTATION,
+                        "mqadmin sendMessage -n 10.0.0.3:9876 -t pairs -p hello -i 0 -b " + group,
+                        "SEND_OK");
             }
         }
     }

@@ -64,7 +64,7 @@ class NeverWorseIT {
         Trouble.Site site = new Trouble.Site(List.of(with, without), logDisks);
         site.groups().forEach(TestCluster::heal);
         List<ReferenceApplication> applications = site.groups().stream()
-                .map(group -> keep(ReferenceApplication.start(group, group.groupName(), RATE)))
+                .map(group -> keep(ReferenceApplication.start(group, group.groupName() + "-orders", RATE)))
                 .toList();
         applications.forEach(ReferenceApplication::awaitBalanced);
         long masterEpoch = with.awaitAllInSync().masterEpoch();

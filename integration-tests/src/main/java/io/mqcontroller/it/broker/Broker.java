@@ -302,7 +302,8 @@ public final class Broker implements AutoCloseable {
         if (process != null) {
             process.close();
             // It may have the port.
-            companion().ifPresent(ProcessHandle::destroyForcibly);
+            companion().filter(ProcessHandle::destroyForcibly).ifPresent(killed -> killed.onExit()
+                    .join());
         }
     }
 

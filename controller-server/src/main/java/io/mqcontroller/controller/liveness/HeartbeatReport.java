@@ -43,20 +43,28 @@ public record HeartbeatReport(
 
     /** The same heartbeat of a replica whose epochs are not known. */
     public HeartbeatReport withoutEpochs() {
+        return with(-1, -1, timeoutMs);
+    }
+
+    public HeartbeatReport withTimeout(long ms) {
+        return with(epoch, knownMasterEpoch, ms);
+    }
+
+    private HeartbeatReport with(int newEpoch, int newKnownMasterEpoch, long newTimeoutMs) {
         return new HeartbeatReport(
                 group,
                 id,
                 address,
-                -1,
+                newEpoch,
                 maxOffset,
                 confirmOffset,
-                timeoutMs,
+                newTimeoutMs,
                 priority,
                 connection,
                 heardAtMs,
                 fitness,
                 haAddress,
-                -1,
+                newKnownMasterEpoch,
                 host,
                 candidacy);
     }

@@ -8,6 +8,7 @@ import io.mqcontroller.controller.liveness.LoopClock;
 import io.mqcontroller.controller.liveness.ReplicaKey;
 import io.mqcontroller.controller.liveness.ReplicaLiveness;
 import io.mqcontroller.controller.mastership.Elections;
+import io.mqcontroller.controller.mastership.FirstElections;
 import io.mqcontroller.controller.mastership.IdentityConflicts;
 import io.mqcontroller.controller.mastership.LogMarks;
 import io.mqcontroller.controller.mastership.Losses;
@@ -65,7 +66,7 @@ final class HeartbeatIntake {
 
     /** Takes in a heartbeat that {@code node} heard; if it is refused, the caller tells the sender. */
     HeartbeatResult hear(HeartbeatReport heard, NodeId node) {
-        HeartbeatReport report = withBelievableEpochs(heard);
+        HeartbeatReport report = withTimeToAskAgain(withBelievableEpochs(heard));
         ReplicaKey key = new ReplicaKey(report.group(), report.id());
         HeartbeatResult result = identities.isCopy(key, report.address())
                 ? HeartbeatResult.ID_TAKEN
@@ -79,6 +80,19 @@ final class HeartbeatIntake {
             case NEWS, AS_BEFORE -> spread(report, result);
         }
         return result;
+    }
+
+    /**
+     * An unmodified broker without a role sends a heartbeat only with each request for one. If it counted as dead in between, the wait
+     * for its group's first election would never end.
+     */
+    private HeartbeatReport withTimeToAskAgain(HeartbeatReport report) {
+        boolean awaitsFirstRole = report.timeoutMs() < FirstElections.WAIT_MS
+                && report.knownMasterEpoch() < 0
+                && log.group(report.group())
+                        .filter(group -> group.masterEpoch() == 0)
+                        .isPresent();
+        return awaitsFirstRole ? report.withTimeout(FirstElections.WAIT_MS) : report;
     }
 
     /** Leaves epochs out that can't have been assigned: the next election would go by them. */

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  * where replicas bring data, the longest log should win and not the first caller, so the others get time to show up.
  * That time runs only while a replica is heard: brokers may be started long after their controllers.
  */
-final class FirstElections {
+public final class FirstElections {
 
     /** For more replicas, if those that are there hold data. Brokers look for the controller every 5 s. */
-    private static final long WAIT_MS = 6_000;
+    public static final long WAIT_MS = 6_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstElections.class);
 

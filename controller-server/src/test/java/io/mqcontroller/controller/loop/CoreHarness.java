@@ -138,6 +138,7 @@ public final class CoreHarness {
         int epoch = -1;
         long maxOffset;
         int priority = Integer.MAX_VALUE;
+        long timeoutMs = 10_000;
         boolean beating = true;
 
         Broker(GroupKey group, long id, long connection) {
@@ -373,7 +374,7 @@ public final class CoreHarness {
                 b.epoch,
                 b.maxOffset,
                 b.maxOffset,
-                10_000,
+                b.timeoutMs,
                 b.priority,
                 new ConnectionId(b.connection, b.host));
     }

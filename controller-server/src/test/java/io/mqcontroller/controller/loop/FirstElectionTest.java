@@ -96,6 +96,27 @@ class FirstElectionTest {
         assertEquals(Optional.of(new BrokerId(1)), h.group("g").master());
     }
 
+    /** Until it has a role, an unmodified broker sends a heartbeat only with each request for one. */
+    @Test
+    void replicasWhoseTimeoutIsShorterThanThePauseOfTheirRequestsGetTheLongestLogAsMaster() {
+        for (Broker broker : List.of(one, two)) {
+            broker.timeoutMs = 2_000;
+            broker.beating = false;
+        }
+        bring(one, 7, 1_000);
+        bring(two, 7, 2_000);
+
+        for (int round = 0; round < 2; round++) {
+            for (Broker broker : List.of(one, two)) {
+                h.beat(broker);
+                h.electFor(broker);
+                h.pass(2_500);
+            }
+        }
+
+        assertEquals(ids(2), h.group("g").syncStateSet().members());
+    }
+
     @Test
     void operatorDecidesBeforeTheWaitIsOver() {
         bring(one, -1, 1_000);

@@ -105,7 +105,7 @@ class EvictionsTest {
         write(2_100);
         for (int pause = 0; pause < 3; pause++) {
             assertEquals(ids(1), write(2_000, 2));
-assertEquals(ids(1), write(2_100));
+            assertEquals(ids(1), write(2_100));
         }
         assertEquals(ids(1), write(4_800, 2));
         assertEquals(ids(1, 2), write(400, 2));

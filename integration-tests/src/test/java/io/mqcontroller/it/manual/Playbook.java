@@ -37,18 +37,18 @@ final class Playbook {
 
     /** Installs the archive of a built checkout on three empty machines, with its own playbook. */
     void install(Path checkout) {
-install(checkout, "inventory.yml");
-}
+        install(checkout, "inventory.yml");
+    }
 
-/** @param sample the name of one of its inventories */
-void install(Path checkout, String sample) {
+    /** @param sample the name of one of its inventories */
+    void install(Path checkout, String sample) {
         CONTROLLERS.forEach(machine -> site.run(machine, "true"));
         Procedure steps = manual.open("install.md#install-with-ansible");
         // The machines have no network. Their root has the packages, and the build provides RocketMQ's jars.
         steps.exempt("apt install");
         new Installation(manual).provideArchive(WORKSTATION, checkout);
         steps.next("inventory.yml").run();
-site.run(WORKSTATION, "cp release/conf/ansible/" + sample + " inventory.yml");
+        site.run(WORKSTATION, "cp release/conf/ansible/" + sample + " inventory.yml");
         site.run(
                 WORKSTATION,
                 "cp -a $SITE/rocketmq .; mkdir rocketmq/conf; cp -rL /run/rocketmq-lib rocketmq/lib; tar -cf rocketmq.tar rocketmq");

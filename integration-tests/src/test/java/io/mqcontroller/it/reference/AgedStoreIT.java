@@ -95,7 +95,9 @@ class AgedStoreIT {
                 () -> cluster.mqctl("group", "describe", servers.groupName()),
                 text -> text.contains("copying"));
         // The id of the emptied store is down.
-assertFalse(described.lines().anyMatch(line -> line.contains("not connected") && !line.contains(" down,")), described);
+        assertFalse(
+                described.lines().anyMatch(line -> line.contains("not connected") && !line.contains(" down,")),
+                described);
         servers.awaitAllInSync(600);
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 /**
  * Extends {@code -XX:+ExitOnOutOfMemoryError} to memory outside the heap and to threads that can't be made, for which the JVM ends only
- * the thread that asked. RocketMQ starts none of its service threads anew: a master would go on with its heartbeats, and never serve a
+ * the thread that asked. RocketMQ restarts none of its service threads: a master would go on with its heartbeats, and never serve a
  * slave again, or fill a queue. A pool does replace its workers, so the loss of one ends nothing.
  *
  * <p>It also ends the process at an {@link AgentFailure}.

@@ -23,8 +23,8 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
  * Compares a slave's log with its master's, continuously, and has damaged parts repaired. While its log is damaged, a
- * slave is unfit to be master, and out of the SyncStateSet if its group can spare it. A master only takes note of damage that its slaves find in
- * its log: it is replaced, and copies the damaged parts again as a slave.
+ * slave is unfit to be master, and out of the SyncStateSet if its group can spare it. A master only takes note of damage that its
+ * slaves find in its log: it is replaced, and copies the damaged parts again as a slave.
  */
 public final class LogComparer implements AutoCloseable {
     private static final long MEGABYTE = 1 << 20;

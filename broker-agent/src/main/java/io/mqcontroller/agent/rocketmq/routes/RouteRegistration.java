@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.constant.PermName;
@@ -136,9 +137,13 @@ public final class RouteRegistration {
         return header;
     }
 
-    /** A request may have waited for its name server. Each change of the role or the address brings a new one. */
+    /**
+     * A request may have waited for its name server. Each change of the role or the address brings a new one. Before its first role a
+     * broker has the id -1, with which it would be the group's acting master for a name server, and make the routes read-only.
+     */
     private boolean isCurrent(Registrant sender) {
         return !stopped.getAsBoolean()
+                && sender.brokerId() >= MixAll.MASTER_ID
                 && sender.brokerId() == broker.getBrokerConfig().getBrokerId()
                 && sender.address().equals(broker.getBrokerAddr());
     }

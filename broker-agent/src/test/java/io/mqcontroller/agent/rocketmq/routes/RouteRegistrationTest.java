@@ -98,6 +98,13 @@ class RouteRegistrationTest {
     }
 
     @Test
+    void aBrokerWithoutARoleRegistersNothing() {
+        broker.getBrokerConfig().setBrokerId(-1);
+
+        assertEquals(List.of(), registration.register(new TopicConfigSerializeWrapper(), false));
+    }
+
+    @Test
     void stopsUnregisteringWhenDemoted() {
         onUnregistration = () -> {
             broker.getBrokerConfig().setBrokerId(SLAVE_ID);

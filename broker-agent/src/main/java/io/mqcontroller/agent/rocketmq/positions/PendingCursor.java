@@ -25,8 +25,11 @@ final class PendingCursor {
         offset = Math.min(offset, files.end());
     }
 
-    /** Returns an offset of the commit log before which all entries have earlier slots. It may take several calls to reach the highest. */
-    long moveTo(long timeMs) {
+    /**
+     * Returns a message before which all entries have earlier slots, or have lost their messages. It may take several calls to reach the
+     * last such message.
+     */
+    Pending moveTo(long timeMs, long logBegin) {
         if (timeMs <= latestPassedMs) {
             offset = 0;
             latestPassedMs = 0;
@@ -35,14 +38,15 @@ final class PendingCursor {
         for (int block = 0; ; block++) {
             List<Entry> entries = files.from(offset);
             if (entries.isEmpty()) {
-                return Long.MAX_VALUE;
+                return Pending.NONE;
             }
             for (Entry entry : entries) {
-                if (entry.dueMs() >= timeMs || block == BLOCKS_PER_MOVE) {
-                    return entry.logOffset();
+                boolean stored = entry.logOffset() >= logBegin;
+                if ((stored && entry.dueMs() >= timeMs) || block == BLOCKS_PER_MOVE) {
+                    return Pending.timed(entry.logOffset(), entry.dueMs());
                 }
                 offset = entry.offset() + TimerLog.UNIT_SIZE;
-                latestPassedMs = Math.max(latestPassedMs, entry.dueMs());
+                latestPassedMs = stored ? Math.max(latestPassedMs, entry.dueMs()) : latestPassedMs;
             }
         }
     }

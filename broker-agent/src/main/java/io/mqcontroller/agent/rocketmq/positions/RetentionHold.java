@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.common.topic.TopicValidator;
@@ -32,19 +34,25 @@ final class RetentionHold {
 
     private final DefaultMessageStore store;
     private final ScheduleMessageService delays;
-    private final LongSupplier timerNeedsFrom;
+    private final Supplier<Pending> timerNeeds;
     private volatile long heldFrom;
-    private long reportedHours;
+    private volatile Optional<HeldFiles> heldFiles = Optional.empty();
+    private long reportedHour;
 
-    RetentionHold(DefaultMessageStore store, ScheduleMessageService delays, LongSupplier timerNeedsFrom) {
+    RetentionHold(DefaultMessageStore store, ScheduleMessageService delays, Supplier<Pending> timerNeeds) {
         this.store = store;
         this.delays = delays;
-        this.timerNeedsFrom = timerNeedsFrom;
+        this.timerNeeds = timerNeeds;
     }
 
     /** No pending message lies before this offset. For any thread. */
     long heldFrom() {
         return heldFrom;
+    }
+
+    /** Empty while no expired file is kept. For any thread. */
+    Optional<HeldFiles> heldFiles() {
+        return heldFiles;
     }
 
     /** Counts the files before the hold, up to this number. For any thread, and without I/O. */
@@ -60,10 +68,20 @@ final class RetentionHold {
             return;
         }
         // Read first: a message that is not in its queue yet lies behind it.
-        long dispatched = store.getReputFromOffset();
-        heldFrom = Math.min(dispatched, Math.min(timerNeedsFrom.getAsLong(), delayLevelsNeedFrom()));
+        Pending first = new Pending(store.getReputFromOffset(), "a message that is not in its queue yet", 0)
+                .orEarlier(timerNeeds.get())
+                .orEarlier(delayLevelsNeed());
+        heldFrom = first.logOffset();
+        long nowMs = System.currentTimeMillis();
+        long expiredMs = nowMs - AgentStoreConfig.retentionOf(store).toMillis();
         // The file that is being written never expires.
-        files().filter(this::isHeld).findFirst().filter(MappedFile::isFull).ifPresent(this::warnIfExpired);
+        long bytes = files().filter(this::isHeld)
+                .takeWhile(file -> file.isFull() && file.isAvailable() && file.getLastModifiedTimestamp() < expiredMs)
+                .mapToLong(MappedFile::getFileSize)
+                .sum();
+        heldFiles = Optional.of(new HeldFiles(first.cause(), bytes, Math.max(nowMs, first.untilWallMs())))
+                .filter(held -> held.bytes() > 0);
+        heldFiles.ifPresent(held -> warnHourly(held, TimeUnit.MILLISECONDS.toHours(nowMs)));
     }
 
     private Stream<MappedFile> files() {
@@ -74,22 +92,19 @@ final class RetentionHold {
         return file.getFileFromOffset() + file.getFileSize() > heldFrom;
     }
 
-    private void warnIfExpired(MappedFile file) {
-        long hours = TimeUnit.MILLISECONDS.toHours(System.currentTimeMillis() - file.getLastModifiedTimestamp()) + 1;
-        long configured = AgentStoreConfig.retentionOf(store).toHours();
-        if (file.isAvailable() && hours > configured && hours != reportedHours) {
-            reportedHours = hours;
+    private void warnHourly(HeldFiles held, long hour) {
+        if (hour != reportedHour) {
+            reportedHour = hour;
             LOG.warn(
-                    "agent: the commit log is kept for {} h instead of fileReservedTime={}, because timed or delayed"
-                            + " messages may be pending from offset {} on; check that the disk has space for that",
-                    hours,
-                    configured,
-                    heldFrom);
+                    "agent: the commit log is kept beyond fileReservedTime from offset {} on, for {} until {}; check that the disk has space for that",
+                    heldFrom,
+                    held.cause(),
+                    Instant.ofEpochMilli(held.untilWallMs()));
         }
     }
 
-    private long delayLevelsNeedFrom() {
-        long needed = Long.MAX_VALUE;
+    private Pending delayLevelsNeed() {
+        Pending first = Pending.NONE;
         for (int level = 1; level <= delays.getMaxDelayLevel(); level++) {
             ConsumeQueueInterface queue = store.getConsumeQueue(
                     TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, ScheduleMessageService.delayLevel2QueueId(level));
@@ -99,16 +114,18 @@ final class RetentionHold {
             long next = Math.max(
                     queue.getMinOffsetInQueue(), delays.getOffsetTable().getOrDefault(level, 0L));
             CqUnit entry = next < queue.getMaxOffsetInQueue() ? queue.get(next) : null;
-            if (entry != null && !isAbandoned(level, entry)) {
-                needed = Math.min(needed, entry.getPos());
+            if (entry != null) {
+                first = first.orEarlier(pendingAt(level, entry));
             }
         }
-        return needed;
+        return first;
     }
 
-    private boolean isAbandoned(int level, CqUnit entry) {
+    private Pending pendingAt(int level, CqUnit entry) {
         long storedMs = store.getCommitLog().pickupStoreTimestamp(entry.getPos(), entry.getSize());
-        return storedMs > 0
-                && delays.computeDeliverTimestamp(level, storedMs) < System.currentTimeMillis() - MAX_OVERDUE_MS;
+        long dueMs = delays.computeDeliverTimestamp(level, storedMs);
+        return storedMs > 0 && dueMs < System.currentTimeMillis() - MAX_OVERDUE_MS
+                ? Pending.NONE
+                : new Pending(entry.getPos(), "a message of delay level " + level, dueMs);
     }
 }

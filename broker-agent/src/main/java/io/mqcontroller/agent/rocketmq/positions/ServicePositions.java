@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
@@ -41,6 +42,8 @@ public final class ServicePositions implements ReplicatedState {
     private final AtomicLong uncheckedTimerBytes = new AtomicLong();
     private volatile Optional<ProgressRewind> rewind = Optional.empty();
 
+    private volatile Consumer<String> drops = cause -> {};
+
     /** Empty unless the broker schedules with its timer wheel. */
     private volatile Optional<TimerScheduler> scheduler = Optional.empty();
 
@@ -50,8 +53,23 @@ public final class ServicePositions implements ReplicatedState {
         live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
         hold = new RetentionHold(store, broker.getScheduleMessageService(), () -> scheduler
-                .map(TimerScheduler::neededFrom)
-                .orElse(Long.MAX_VALUE));
+                .map(TimerScheduler::firstPending)
+                .orElse(Pending.NONE));
+    }
+
+    /** @param listener is told, on any thread, of each acknowledged message that will never be delivered, and why */
+    public void onDrop(Consumer<String> listener) {
+        drops = listener;
+    }
+
+    public void reportDrop(String cause) {
+        LOG.error("agent: an acknowledged message will not be delivered: {}", cause);
+        drops.accept(cause);
+    }
+
+    /** Empty while no expired file is kept. Does not block. */
+    public Optional<HeldFiles> retentionHold() {
+        return hold.heldFiles();
     }
 
     public void reportTo(WorkMonitor monitor) {

@@ -78,7 +78,7 @@ public final class TimerScheduler {
 
     private long knownLogOffset;
 
-    private volatile long neededFrom;
+    private volatile Pending firstPending = Pending.timed(0, 0);
     private long neededFromNanos = System.nanoTime();
 
     private TimerScheduler(TimerMessageStore timer, LongConsumer unchecked) {
@@ -185,9 +185,9 @@ public final class TimerScheduler {
         });
     }
 
-    /** No pending message lies before this offset of the commit log. Does not block. */
-    long neededFrom() {
-        return neededFrom;
+    /** No pending message lies before this one in the commit log. Does not block. */
+    Pending firstPending() {
+        return firstPending;
     }
 
     /** Reads the stages in the order in which a message passes them, so that it misses none that moves on meanwhile. */
@@ -198,11 +198,12 @@ public final class TimerScheduler {
         long passedMs =
                 Math.max(settledUntilMs() - slots.slackMs(), System.currentTimeMillis() - RetentionHold.MAX_OVERDUE_MS);
         missedRolls.onReadTime(settledUntilMs(), passedByMasterMs(settledUntilMs()));
-        long scheduled = pending.moveTo(passedMs);
-        long missed =
-                missedRolls.firstBefore(Long.MAX_VALUE).map(Entry::logOffset).orElse(Long.MAX_VALUE);
-        neededFrom =
-                Math.min(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, Math.min(scheduled, missed));
+        firstPending = Pending.timed(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, 0)
+                .orEarlier(pending.moveTo(passedMs, queue.store().getMinPhyOffset()))
+                .orEarlier(missedRolls
+                        .firstBefore(Long.MAX_VALUE)
+                        .map(entry -> Pending.timed(entry.logOffset(), 0))
+                        .orElse(Pending.NONE));
         neededFromNanos = System.nanoTime();
     }
 

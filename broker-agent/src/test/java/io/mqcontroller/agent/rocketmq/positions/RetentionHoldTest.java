@@ -9,6 +9,7 @@ import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -57,6 +58,14 @@ class RetentionHoldTest extends BrokerScenario {
         long dueMs = System.currentTimeMillis() / 1_000 * 1_000 + 3_600_000;
         timer.getTimerCheckpoint().setMasterTimerQueueOffset(scheduled);
         assertHeld(TimerMessageStore.TIMER_TOPIC, Map.of("TIMER_OUT_MS", Long.toString(dueMs), "REAL_TOPIC", "t"));
+        HeldFiles held = positions.retentionHold().orElseThrow();
+        assertEquals("a timed message", held.cause());
+        assertEquals(2 * fileBytes, held.bytes());
+        if (scheduled > 0) {
+            within("its time is known")
+                    .until(() -> expire() > 0
+                            && positions.retentionHold().orElseThrow().untilWallMs() == dueMs);
+        }
 
         within("the file expires").until(() -> {
             timer.getTimerCheckpoint().setMasterTimerQueueOffset(1);
@@ -69,9 +78,12 @@ class RetentionHoldTest extends BrokerScenario {
     void aDelayedMessageKeepsItsFileUntilItIsDelivered() {
         assertHeld(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, Map.of());
 
+        within("the cause is known")
+                .until(() -> expire() > 0
+                        && positions.retentionHold().orElseThrow().cause().equals("a message of delay level 1"));
         broker.getScheduleMessageService().getOffsetTable().put(1, 1L);
-
         within("the file expires").until(() -> expire() == 3 * fileBytes);
+        assertEquals(Optional.empty(), positions.retentionHold());
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.CertificateRenewal;
 import io.mqcontroller.agent.rocketmq.config.EffectiveSettings;
 import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
+import io.mqcontroller.agent.rocketmq.fencing.AcceptanceLimits;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
 import io.mqcontroller.agent.rocketmq.fencing.OwnWrites;
@@ -371,20 +372,23 @@ final class AgentAssembly {
                 : guarded;
     }
 
-    List<PutMessageHook> putMessageHooks() {
+    /** Adds the agent's hooks before RocketMQ's, which give a delayed message another topic. */
+    void addPutMessageHooks(List<PutMessageHook> hooks) {
+        DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
+        AcceptanceLimits limits = new AcceptanceLimits(store, writes);
         PermitHook permitted = new PermitHook(writes, health);
-        return List.of(
-                new OwnWrites(
-                        StoreInternals.innermost(broker.getMessageStore()),
-                        writes,
-                        permitted::mayAppend,
-                        services::areRunning),
-                // The topic first: a sync must not come between the check of the permit and the append.
-                tables.topicHook(),
-                permitted,
-                new SentBackHook(writes),
-                new MinimumHook(writes, replication::commitRule),
-                admission.bornHosts());
+        hooks.replaceAll(limits::around);
+        hooks.addAll(
+                0,
+                List.of(
+                        new OwnWrites(store, writes, permitted::mayAppend, services::areRunning, positions::reportDrop),
+                        limits,
+                        // The topic first: a sync must not come between the check of the permit and the append.
+                        tables.topicHook(),
+                        permitted,
+                        new SentBackHook(writes),
+                        new MinimumHook(writes, replication::commitRule),
+                        admission.bornHosts()));
     }
 
     /** Needs RocketMQ's own processors to be registered. */

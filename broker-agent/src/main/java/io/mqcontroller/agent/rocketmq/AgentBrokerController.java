@@ -151,8 +151,7 @@ final class AgentBrokerController extends BrokerController {
     @Override
     public void registerMessageStoreHook() {
         super.registerMessageStoreHook();
-        // Before RocketMQ's, which give a delayed message another topic.
-        getMessageStore().getPutMessageHookList().addAll(0, parts.putMessageHooks());
+        parts.addPutMessageHooks(getMessageStore().getPutMessageHookList());
     }
 
     @Override

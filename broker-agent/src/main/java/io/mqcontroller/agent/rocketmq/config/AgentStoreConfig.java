@@ -20,6 +20,10 @@ public final class AgentStoreConfig extends MessageStoreConfig {
 
     private volatile long thisSyncRequestWallMs;
 
+    /** The size of the accepted message that a thread is storing again; 0: it is storing a new one. */
+    @SuppressWarnings("ThreadLocalUsage") // Each store has its own.
+    private final ThreadLocal<Integer> thisCopyBytes = ThreadLocal.withInitial(() -> 0);
+
     /** How long this store keeps its messages, unless one of them is pending. */
     public static Duration retentionOf(MessageStore store) {
         return Duration.ofHours(((AgentStoreConfig) store.getMessageStoreConfig()).configuredRetentionHours());
@@ -45,6 +49,36 @@ public final class AgentStoreConfig extends MessageStoreConfig {
     public int getDeleteFileBatchMax() {
         int expirable = thisExpirable.applyAsInt(super.getDeleteFileBatchMax());
         return expirable == 0 ? super.getDeleteFileBatchMax() : expirable;
+    }
+
+    /** Lifts the limits below for this thread, as far as a copy of this size needs; 0 restores them. */
+    public void exemptCopyOf(int bytes) {
+        thisCopyBytes.set(bytes);
+    }
+
+    private int unlessCopying(int limit, int lifted) {
+        return thisCopyBytes.get() > 0 ? Math.max(limit, lifted) : limit;
+    }
+
+    @Override
+    public int getMaxMessageSize() {
+        return Math.max(super.getMaxMessageSize(), thisCopyBytes.get());
+    }
+
+    /** A pop's checkpoint is a timed message. The lifted value still fits an {@code int} in milliseconds. */
+    @Override
+    public int getTimerMaxDelaySec() {
+        return unlessCopying(super.getTimerMaxDelaySec(), Integer.MAX_VALUE / 1_000);
+    }
+
+    @Override
+    public int getTimerCongestNumEachSlot() {
+        return unlessCopying(super.getTimerCongestNumEachSlot(), Integer.MAX_VALUE);
+    }
+
+    @Override
+    public int getMaxLmqConsumeQueueNum() {
+        return unlessCopying(super.getMaxLmqConsumeQueueNum(), Integer.MAX_VALUE);
     }
 
     /** Makes RocketMQ sync all queues in its next round. After a crash it reads the commit log from the last such sync. */

@@ -9,18 +9,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.broker.processor.PopReviveService;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.broker.transaction.TransactionalMessageCheckService;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalOpBatchService;
 import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageExtBatch;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.AppendMessageResult;
+import org.apache.rocketmq.store.AppendMessageStatus;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.PutMessageStatus;
@@ -55,6 +58,10 @@ public final class OwnWrites implements PutMessageHook {
             ScheduleMessageService.class, Writer.KEEPS_ITS_PLACE,
             PopBufferMergeService.class, Writer.KEEPS_ITS_PLACE);
 
+    /** These write records about messages, which are still pending if a record is rejected. */
+    private static final Set<Class<?>> BOOKKEEPERS =
+            Set.of(TransactionalOpBatchService.class, PopBufferMergeService.class);
+
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     private static final long POLL_MS = 5;
@@ -67,6 +74,7 @@ public final class OwnWrites implements PutMessageHook {
     private final WritesInProgress writes;
     private final BooleanSupplier mayAppend;
     private final BooleanSupplier servicesRun;
+    private final Consumer<String> drops;
 
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own.
     private final ThreadLocal<Boolean> inAttempt = ThreadLocal.withInitial(() -> false);
@@ -79,9 +87,15 @@ public final class OwnWrites implements PutMessageHook {
     /**
      * @param mayAppend whether the {@link PermitHook} would pass a write now
      * @param servicesRun see {@link MasterServices}
+     * @param drops is told of each message that can never be stored
      */
     public OwnWrites(
-            MessageStore store, WritesInProgress writes, BooleanSupplier mayAppend, BooleanSupplier servicesRun) {
+            MessageStore store,
+            WritesInProgress writes,
+            BooleanSupplier mayAppend,
+            BooleanSupplier servicesRun,
+            Consumer<String> drops) {
+        this.drops = drops;
         this.store = store;
         this.writes = writes;
         this.mayAppend = mayAppend;
@@ -101,10 +115,10 @@ public final class OwnWrites implements PutMessageHook {
                 || !(any instanceof MessageExtBrokerInner message)) {
             return null;
         }
-        return writer().map(writer -> store(writer, message)).orElse(null);
+        return service().map(service -> store(service, message)).orElse(null);
     }
 
-    private PutMessageResult store(Writer writer, MessageExtBrokerInner message) {
+    private PutMessageResult store(Class<?> service, MessageExtBrokerInner message) {
         Original original = new Original(message);
         PutMessageResult result = attempt(message);
         boolean warned = false;
@@ -117,7 +131,7 @@ public final class OwnWrites implements PutMessageHook {
                         result.getPutMessageStatus());
             }
             if (!awaitNextAttempt(pauseMs)) {
-                if (writer == Writer.IGNORES_REJECTIONS) {
+                if (SERVICES.get(service) == Writer.IGNORES_REJECTIONS) {
                     throw new RoleLostError();
                 }
                 return result;
@@ -125,7 +139,20 @@ public final class OwnWrites implements PutMessageHook {
             original.restore(message);
             result = attempt(message);
         }
+        if (PERMANENT.contains(result.getPutMessageStatus()) && !BOOKKEEPERS.contains(service)) {
+            drops.accept("the store rejects the message " + MessageClientIDSetter.getUniqID(message) + " for "
+                    + original.topic() + " as " + result.getPutMessageStatus());
+            return skipped();
+        }
         return result;
+    }
+
+    /** Makes the service continue with its next message. It names no position, so nothing can refer to another message by it. */
+    private static PutMessageResult skipped() {
+        AppendMessageResult nowhere = new AppendMessageResult(AppendMessageStatus.PUT_OK);
+        nowhere.setWroteOffset(-1);
+        nowhere.setLogicsOffset(-1);
+        return new PutMessageResult(PutMessageStatus.PUT_OK, nowhere);
     }
 
     /** Returns false if the role has ended. */
@@ -167,18 +194,18 @@ public final class OwnWrites implements PutMessageHook {
     }
 
     /** Empty for the later steps of a client's request. They may run on the thread that reads the slaves' confirmations. */
-    private static Optional<Writer> writer() {
+    private static Optional<Class<?>> service() {
         return STACK.walk(
                 frames -> frames.flatMap(frame -> serviceOf(frame).stream()).findFirst());
     }
 
-    private static Optional<Writer> serviceOf(StackWalker.StackFrame frame) {
+    private static Optional<Class<?>> serviceOf(StackWalker.StackFrame frame) {
         Class<?> type =
                 Objects.requireNonNullElse(frame.getDeclaringClass().getEnclosingClass(), frame.getDeclaringClass());
         // A client's pop also calls into the buffer of pops.
         return type == PopBufferMergeService.class && !frame.getMethodName().equals("run")
                 ? Optional.empty()
-                : Optional.ofNullable(SERVICES.get(type));
+                : Optional.<Class<?>>of(type).filter(SERVICES::containsKey);
     }
 
     /** Holds what the hooks and the encoder may change in a message that is then rejected. */

@@ -19,6 +19,6 @@ public record PermitHook(WritesInProgress writes, StoreHealth health) implements
     }
 
     public boolean mayAppend() {
-        return health.takesWrites() && writes.mayAppend();
+        return (writes.acceptsHere() ? health.takesWrites() : health.takesCopies()) && writes.mayAppend();
     }
 }

@@ -11,7 +11,7 @@ public record PermittedProcessor(
         implements NettyRequestProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request) throws Exception {
-        long ticket = writes.begin();
+        long ticket = writes.begin(request.getCode());
         try {
             if (ticket == WritePermit.REFUSED) {
                 return sends.take(ctx, request) ? null : WriteAnswers.refused(request);

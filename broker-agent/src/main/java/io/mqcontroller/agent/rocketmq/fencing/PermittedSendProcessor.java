@@ -30,7 +30,7 @@ public final class PermittedSendProcessor extends SendMessageProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)
             throws RemotingCommandException {
-        long ticket = writes.begin();
+        long ticket = writes.begin(request.getCode());
         try {
             if (ticket == WritePermit.REFUSED) {
                 return sends.take(ctx, request) ? null : WriteAnswers.refused(request);

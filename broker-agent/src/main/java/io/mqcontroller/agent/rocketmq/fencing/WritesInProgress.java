@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /**
  * Counts the writes between the check of the permit and the append. A thread that has passed the check may be held up
@@ -22,6 +23,9 @@ public final class WritesInProgress {
 
     private final ThreadLocal<Boolean> begunHere = ThreadLocal.withInitial(() -> false);
 
+    @SuppressWarnings("ThreadLocalUsage") // Each broker has its own.
+    private final ThreadLocal<Boolean> copiesHere = ThreadLocal.withInitial(() -> false);
+
     private volatile boolean ownWritesPass;
 
     public WritesInProgress(WritePermit permit) {
@@ -38,7 +42,14 @@ public final class WritesInProgress {
         return ticket;
     }
 
+    /** The same for a client's request. A commit and a send-back bring no message: they store an accepted one again. */
+    long begin(int requestCode) {
+        copiesHere.set(requestCode == RequestCode.END_TRANSACTION || requestCode == RequestCode.CONSUMER_SEND_MSG_BACK);
+        return begin();
+    }
+
     public void end() {
+        copiesHere.set(false);
         setBegunHere(false);
         running.decrementAndGet();
     }
@@ -63,6 +74,11 @@ public final class WritesInProgress {
     /** Whether this thread is storing what a client has sent. */
     boolean hasBegunHere() {
         return begunHere.get();
+    }
+
+    /** Whether this thread is storing a message that the group has not accepted before. */
+    boolean acceptsHere() {
+        return hasBegunHere() && !copiesHere.get();
     }
 
     /** Whether a write that comes now would get a ticket. */

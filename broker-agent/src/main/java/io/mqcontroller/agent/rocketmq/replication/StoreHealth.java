@@ -64,6 +64,18 @@ public final class StoreHealth implements AutoCloseable {
         return !flags.get().isFenced() && rejection().isEmpty();
     }
 
+    /** The same for a copy of an accepted message, which may use the space up to the {@link StoreReserve}. */
+    public boolean takesCopies() {
+        return takesWrites() || (isOnlyFull(flags.get()) && failedProbe.isEmpty() && !nearlyFull.getAsBoolean());
+    }
+
+    /** Whether RocketMQ rejects messages for no other reason than {@code diskSpaceWarningLevelRatio}. */
+    public static boolean isOnlyFull(RunningFlags flags) {
+        RunningFlags full = new RunningFlags();
+        full.getAndMakeDiskFull();
+        return flags.getFlagBits() == full.getFlagBits();
+    }
+
     /** The reason why the store would not take writes, if there is one. Blocks as long as the disk does. */
     public Optional<String> problem() {
         failedProbe = failedWrite();

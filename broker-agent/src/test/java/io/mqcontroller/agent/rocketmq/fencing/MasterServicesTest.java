@@ -44,7 +44,9 @@ class MasterServicesTest extends BrokerScenario {
         store.getPutMessageHookList()
                 .addAll(
                         0,
-                        List.of(new OwnWrites(store, writes, permitted::mayAppend, services::areRunning), permitted));
+                        List.of(
+                                new OwnWrites(store, writes, permitted::mayAppend, services::areRunning, drop -> {}),
+                                permitted));
         services.prepare();
         permit.grantWithoutEnd(1);
     }

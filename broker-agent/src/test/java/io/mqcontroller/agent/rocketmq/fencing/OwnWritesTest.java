@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.rocketmq.broker.BrokerController;
@@ -55,6 +56,7 @@ class OwnWritesTest extends StoreScenario {
     private final WritesInProgress writes = new WritesInProgress(permit);
     private final AtomicInteger rejectionsLeft = new AtomicInteger();
     private volatile Function<MessageExt, PutMessageResult> rejection = message -> null;
+    private final List<String> drops = new CopyOnWriteArrayList<>();
     private StoreReplica replica;
     private DefaultMessageStore store;
     private BrokerController broker;
@@ -76,7 +78,7 @@ class OwnWritesTest extends StoreScenario {
         broker.setMessageStore(store);
         broker.setStoreHost(new InetSocketAddress("127.0.0.1", 1));
         permit.grantWithoutEnd(1);
-        store.getPutMessageHookList().add(0, new OwnWrites(store, writes, () -> true, () -> true));
+        store.getPutMessageHookList().add(0, new OwnWrites(store, writes, () -> true, () -> true, drops::add));
         store.getPutMessageHookList().add(new PutMessageHook() {
             @Override
             public String hookName() {
@@ -114,9 +116,21 @@ class OwnWritesTest extends StoreScenario {
             rejection = message -> new PutMessageResult(status, null);
             rejectionsLeft.set(REJECTIONS);
 
-            assertEquals(TimerMessageStore.PUT_NO_RETRY, deliverTimed());
+            deliverTimed();
             assertEquals(REJECTIONS - 1, rejectionsLeft.get());
+            assertTrue(drops.remove(0).endsWith("for t as " + status));
         }
+    }
+
+    @Test
+    void aDelayLevelContinuesBehindAMessageThatCanNeverBeStored() {
+        rejection = message -> drops.isEmpty() ? new PutMessageResult(PutMessageStatus.MESSAGE_ILLEGAL, null) : null;
+        rejectionsLeft.set(Integer.MAX_VALUE);
+        sendDelayed();
+        sendDelayed();
+
+        StoreReplica.within("the second is delivered").until(() -> stored() == 3);
+        assertEquals(1, drops.size());
     }
 
     @Test

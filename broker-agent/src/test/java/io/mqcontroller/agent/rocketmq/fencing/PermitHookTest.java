@@ -164,7 +164,9 @@ class PermitHookTest extends StoreScenario {
                 .getPutMessageHookList()
                 .addAll(
                         0,
-                        List.of(new OwnWrites(master.store(), writes, permitted::mayAppend, servicesRun), permitted));
+                        List.of(
+                                new OwnWrites(master.store(), writes, permitted::mayAppend, servicesRun, drop -> {}),
+                                permitted));
         return master;
     }
 

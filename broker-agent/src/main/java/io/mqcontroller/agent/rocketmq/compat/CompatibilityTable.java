@@ -167,6 +167,12 @@ public final class CompatibilityTable {
         TIMER_WINDOW(TIMER, "timerRollWindowSlots", "I"),
         TIMER_READ_POSITION(TIMER, "currQueueOffset", "J"),
         TIMER_SCHEDULED_POSITION(TIMER, "commitQueueOffset", "J"),
+        TIMER_DUE(TIMER, "dequeueGetQueue", "Ljava/util/concurrent/BlockingQueue;"),
+        TIMER_BUFFERS(TIMER, "bufferLocal", "Ljava/lang/ThreadLocal;"),
+        LEVEL_DELAYS(
+                "broker/schedule/ScheduleMessageService",
+                "delayLevelTable",
+                "Ljava/util/concurrent/ConcurrentSkipListMap;"),
         TIMER_UNSCHEDULED(TIMER, "enqueuePutQueue", "Ljava/util/concurrent/BlockingQueue;"),
         REVIVAL_POSITION("broker/processor/PopReviveService", "reviveOffset", "J"),
         REVIVALS_IN_PROGRESS(
@@ -355,6 +361,7 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/ha/io/HAWriter", "write"),
                     overrides(
                             ROCKETMQ + STORE_CONFIG,
+                            "getMaxMessageSize getTimerMaxDelaySec getTimerCongestNumEachSlot getMaxLmqConsumeQueueNum",
                             "isAllAckInSyncStateSet isEnableBuildConsumeQueueConcurrently getFileReservedTime"
                                     + " getDeleteFileBatchMax getFlushConsumeQueueThoroughInterval"),
                     overrides(
@@ -378,11 +385,14 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
                     overrides(ROCKETMQ + WHEEL, "flush getAllNum putSlot reviseSlot"),
                     overrides(ROCKETMQ + "store/timer/TimerCheckpoint", "flush shutdown"),
-                    overrides(ROCKETMQ + "broker/schedule/ScheduleMessageService", "encode"),
+                    overrides(
+                            ROCKETMQ + "broker/schedule/ScheduleMessageService",
+                            "encode start computeDeliverTimestamp"),
                     overrides(ROCKETMQ + OFFSETS, "encode"),
                     overrides(ROCKETMQ + "broker/offset/LmqConsumerOffsetManager", "encode"),
                     overrides(ROCKETMQ + "remoting/Configuration", "persist"),
                     overrides(ROCKETMQ + TIMER + "$TimerEnqueueGetService", "run"),
+                    overrides(ROCKETMQ + TIMER + "$TimerDequeueGetService", "run"),
                     overrides(
                             ROCKETMQ + TIMER + "$TimerEnqueuePutService",
                             "fetchAndPutTimerRequest putMessageToTimerWheel"),
@@ -582,6 +592,11 @@ public final class CompatibilityTable {
                     "RMQ_SYS_TRANS_HALF_TOPIC",
                     "RMQ_SYS_TRANS_OP_HALF_TOPIC"),
             mentions(TIMER, "the topic", "rmq_sys_wheel_timer"),
+            constant(TIMER, "PUT_OK", TimerMessageStore.PUT_OK),
+            constant(PROPERTIES, "PROPERTY_REAL_QUEUE_ID", MessageConst.PROPERTY_REAL_QUEUE_ID),
+            constant(PROPERTIES, "PROPERTY_TIMER_DELAY_SEC", MessageConst.PROPERTY_TIMER_DELAY_SEC),
+            constant(PROPERTIES, "PROPERTY_TIMER_DELAY_MS", MessageConst.PROPERTY_TIMER_DELAY_MS),
+            constant("common/PopAckConstants", "REVIVE_TOPIC", PopAckConstants.REVIVE_TOPIC),
             constant(TIMER, "TIMER_TOPIC", TimerMessageStore.TIMER_TOPIC),
             constant(TIMER, "TIMER_OUT_MS", TimerMessageStore.TIMER_OUT_MS),
             constant(TIMER, "TIMER_ENQUEUE_MS", TimerMessageStore.TIMER_ENQUEUE_MS),
@@ -628,10 +643,10 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + HA_CONNECTION + "$ReadSocketService$HAServerReader", "processReadResult"),
                     overrides(ROCKETMQ + HA_CLIENT, "doTruncate transferFromMaster reportSlaveOffset"),
                     overrides(ROCKETMQ + HA_CLIENT + "$HAClientReader", "processReadResult"),
-                    overrides(ROCKETMQ + TIMER, "recover enqueue dequeue doPut doEnqueue"),
+                    overrides(ROCKETMQ + TIMER, "recover enqueue dequeue getMessageByCommitOffset doPut doEnqueue"),
                     overrides(
                             ROCKETMQ + "broker/schedule/ScheduleMessageService$DeliverDelayedMessageTimerTask",
-                            "executeOnTimeUp syncDeliver"),
+                            "executeOnTimeUp correctDeliverTimestamp syncDeliver"),
                     overrides(
                             ROCKETMQ + "broker/processor/PopReviveService", "run consumeReviveMessage mergeAndRevive"),
                     overrides(ROCKETMQ + POP_BUFFER, "run scan putCkToStore"),

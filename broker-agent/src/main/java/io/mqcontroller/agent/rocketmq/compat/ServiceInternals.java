@@ -4,9 +4,13 @@ import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.get;
 import static io.mqcontroller.agent.rocketmq.compat.HiddenAccess.set;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
@@ -17,6 +21,7 @@ import org.apache.rocketmq.remoting.protocol.header.namesrv.RegisterBrokerReques
 import org.apache.rocketmq.remoting.protocol.namesrv.RegisterBrokerResult;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerRequest;
 import org.jspecify.annotations.NullMarked;
 
 /** Reaches the hidden state of the timer and of the pop services. */
@@ -46,11 +51,22 @@ public final class ServiceInternals {
     }
 
     /** A timer that is delivering bypasses the wheel for messages that are due before its write time. */
-    public static void advanceWriteTime(TimerMessageStore timer, long timeMs) {
-        long slotMs = timeMs - timeMs % timer.getPrecisionMs();
-        if (writeTimeMs(timer) < slotMs) {
-            set(Hidden.TIMER_WRITE_TIME, timer, slotMs);
-        }
+    public static void setWriteTime(TimerMessageStore timer, long timeMs) {
+        set(Hidden.TIMER_WRITE_TIME, timer, timeMs - timeMs % timer.getPrecisionMs());
+    }
+
+    /** @param due takes the entries of each slot that is read, for the threads that deliver them */
+    public static void replaceDueQueue(TimerMessageStore timer, BlockingQueue<List<TimerRequest>> due) {
+        set(Hidden.TIMER_DUE, timer, due);
+    }
+
+    public static void replaceBuffers(TimerMessageStore timer, ThreadLocal<ByteBuffer> buffers) {
+        set(Hidden.TIMER_BUFFERS, timer, buffers);
+    }
+
+    /** Must precede the service's loading. */
+    public static void replaceDelays(ScheduleMessageService service, ConcurrentSkipListMap<Integer, Long> msByLevel) {
+        set(Hidden.LEVEL_DELAYS, service, msByLevel);
     }
 
     public static long writeTimeMs(TimerMessageStore timer) {
@@ -65,6 +81,11 @@ public final class ServiceInternals {
     public static void setPosition(TimerMessageStore timer, long queueOffset) {
         set(Hidden.TIMER_READ_POSITION, timer, queueOffset);
         set(Hidden.TIMER_SCHEDULED_POSITION, timer, queueOffset);
+    }
+
+    /** Passes over the entry that the timer would read next. For the thread that reads the timer's queue. */
+    public static void skipEntry(TimerMessageStore timer) {
+        set(Hidden.TIMER_READ_POSITION, timer, timer.getQueueOffset() + 1);
     }
 
     public static void discardUnscheduled(TimerMessageStore timer) {

@@ -85,7 +85,8 @@ final class MissedRolls {
         long slotMs = Math.max(checkedUntilMs, Math.min(untilMs, slots.floor(files.horizonMs())));
         int rolls = 0;
         for (int i = 0; slotMs < untilMs && i < SLOTS_PER_CHECK && rolls < ROLLS_PER_CHECK; i++) {
-            for (Entry entry : files.rollsAt(slotMs)) {
+            for (Entry entry :
+                    files.entriesAt(slotMs).stream().filter(Entry::rolls).toList()) {
                 queue.readAt(entry.logOffset(), entry.messageBytes()).ifPresent(message -> onPassed(entry, message));
                 rolls++;
             }

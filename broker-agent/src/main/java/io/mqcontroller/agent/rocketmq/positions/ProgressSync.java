@@ -7,7 +7,6 @@ import io.mqcontroller.agent.runtime.Clock;
 import java.io.UncheckedIOException;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 import org.apache.rocketmq.common.ConfigManager;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -48,7 +47,8 @@ public final class ProgressSync {
     /** To be called when the broker has loaded its metadata, and has not loaded its store yet. */
     public static void addTo(BrokerController broker) {
         ProgressSync sync = new ProgressSync(StoreInternals.innermost(broker.getMessageStore()));
-        ServiceInternals.replaceDelayLevels(broker, new DelayLevels(broker, sync));
+        ServiceInternals.replaceDelayLevels(
+                broker, new DelayLevels(broker, sync, System::currentTimeMillis, Clock::monotonicMs));
         SyncedOffsets.addTo(broker, sync);
         TimerMessageStore timer = broker.getTimerMessageStore();
         if (timer != null) {
@@ -108,19 +108,5 @@ public final class ProgressSync {
             }
         }
         return inheritedLogSynced;
-    }
-
-    private static final class DelayLevels extends ScheduleMessageService {
-        private final ProgressSync sync;
-
-        DelayLevels(BrokerController broker, ProgressSync sync) {
-            super(broker);
-            this.sync = sync;
-        }
-
-        @Override
-        public @Nullable String encode(boolean pretty) {
-            return sync.beforePersist(this, super.encode(pretty));
-        }
     }
 }

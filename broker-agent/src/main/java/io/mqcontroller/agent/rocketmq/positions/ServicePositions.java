@@ -52,6 +52,7 @@ public final class ServicePositions implements ReplicatedState {
         this.store = store;
         live = new LiveProgress(broker);
         timer = Optional.ofNullable(broker.getTimerMessageStore());
+        timer.ifPresent(TimerScheduler::prepare);
         hold = new RetentionHold(store, broker.getScheduleMessageService(), () -> scheduler
                 .map(TimerScheduler::firstPending)
                 .orElse(Pending.NONE));
@@ -84,7 +85,8 @@ public final class ServicePositions implements ReplicatedState {
         // Older releases have no getter for this key.
         if (!Boolean.parseBoolean(
                 MixAll.object2Properties(store.getMessageStoreConfig()).getProperty("timerRocksDBEnable"))) {
-            scheduler = timer.map(loaded -> TimerScheduler.addTo(loaded, uncheckedTimerBytes::set));
+            scheduler = timer.map(loaded -> TimerScheduler.addTo(
+                    loaded, uncheckedTimerBytes::set, this::reportDrop, System::currentTimeMillis));
         }
         ((AgentStoreConfig) store.getMessageStoreConfig()).limitExpiryBy(hold::expirableFiles);
     }

@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
@@ -26,6 +28,8 @@ final class TimerFiles {
     private static final int BLOCK_ENTRIES = 1_024;
     private static final int ENTRY_WORDS = TimerLog.UNIT_SIZE / Integer.BYTES;
 
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
     private final TimerMessageStore timer;
     private final TimerLog log;
     private final MappedFileQueue files;
@@ -40,6 +44,10 @@ final class TimerFiles {
     record Entry(long offset, long previous, int flags, long dueMs, long logOffset, int messageBytes, int topicHash) {
         boolean rolls() {
             return (flags & TimerMessageStore.MAGIC_ROLL) != 0;
+        }
+
+        boolean recalls() {
+            return (flags & TimerMessageStore.MAGIC_DELETE) != 0;
         }
     }
 
@@ -58,6 +66,17 @@ final class TimerFiles {
         return message.getMsg().getProperty(TimerMessageStore.TIMER_DELETE_UNIQUE_KEY) != null;
     }
 
+    /** Whether RocketMQ can make the copy that this slot needs. A client may have set the timer's properties itself. */
+    static boolean canBeStoredAgain(TimerRequest message, long slotMs) {
+        Map<String, String> properties = message.getMsg().getProperties();
+        return !topicOf(message).isEmpty()
+                && NUMBER.matcher(properties.getOrDefault(MessageConst.PROPERTY_REAL_QUEUE_ID, ""))
+                        .matches()
+                && (slotMs == message.getDelayTime()
+                        || NUMBER.matcher(properties.getOrDefault(TimerMessageStore.TIMER_ROLL_TIMES, "0"))
+                                .matches());
+    }
+
     static int flagsOf(TimerRequest message, long slotMs) {
         return TimerMessageStore.MAGIC_DEFAULT
                 | (slotMs == message.getDelayTime() ? 0 : TimerMessageStore.MAGIC_ROLL)
@@ -73,9 +92,25 @@ final class TimerFiles {
         return files.getMaxOffset();
     }
 
-    /** The wheel has no slots for earlier times. */
+    /** How far back the wheel has slots. */
+    long spanMs() {
+        return (long) wheel.slotsTotal * wheel.precisionMs;
+    }
+
+    /** No earlier slot is needed. It follows the master's read time, so that a slave's wrong clock skips nothing. */
     long horizonMs() {
-        return System.currentTimeMillis() - (long) wheel.slotsTotal * wheel.precisionMs;
+        return timer.getTimerCheckpoint().getLastReadTimeMs() - spanMs();
+    }
+
+    /** The size of the message that was scheduled last. */
+    int lastMessageBytes() {
+        return before(end()).map(Entry::messageBytes).orElse(0);
+    }
+
+    /** Whether the beginning of this slot's chain has expired. */
+    boolean lacksEntriesOf(long slotMs) {
+        long oldest = wheel.getSlot(slotMs).firstPos;
+        return oldest >= 0 && oldest < begin();
     }
 
     /** Some entries from this offset on, or from after the padding there; none at the end of the log, and where it is corrupt. */
@@ -157,16 +192,16 @@ final class TimerFiles {
         return entry;
     }
 
-    /** The entries of this slot at which a message is rolled. */
-    List<Entry> rollsAt(long slotMs) {
-        List<Entry> rolls = new ArrayList<>();
+    /** Newest first. */
+    List<Entry> entriesAt(long slotMs) {
+        List<Entry> entries = new ArrayList<>();
         long newest = wheel.getSlot(slotMs).lastPos;
         for (Optional<Entry> entry = newest < 0 ? Optional.empty() : read(newest);
                 entry.isPresent();
                 entry = previousOf(entry.get())) {
-            entry.filter(Entry::rolls).ifPresent(rolls::add);
+            entries.add(entry.get());
         }
-        return rolls;
+        return entries;
     }
 
     private Optional<Entry> previousOf(Entry entry) {

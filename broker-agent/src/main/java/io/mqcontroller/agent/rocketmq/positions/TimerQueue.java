@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.MessageStore;
@@ -16,6 +18,8 @@ record TimerQueue(MessageStore store) {
 
     private static final int BLOCK_ENTRIES = 1_024;
 
+    private static final Pattern DUE_TIME = Pattern.compile("\\d{1,18}");
+
     long begin() {
         return queue().map(ConsumeQueueInterface::getMinOffsetInQueue).orElse(0L);
     }
@@ -29,7 +33,11 @@ record TimerQueue(MessageStore store) {
         return entryAt(position).map(CqUnit::getPos).orElse(NO_ENTRY);
     }
 
-    /** The same for some entries from this position on; at least for that one. */
+    int messageBytesAt(long position) {
+        return entryAt(position).map(CqUnit::getSize).orElse(0);
+    }
+
+    /** The commit log offsets of some entries from this position on; at least for that one. */
     long[] logOffsetsFrom(long position) {
         ReferredIterator<CqUnit> entries =
                 queueWith(position).map(queue -> queue.iterateFrom(position)).orElse(null);
@@ -57,11 +65,17 @@ record TimerQueue(MessageStore store) {
         return Optional.ofNullable(store.lookMessageByOffset(logOffset, bytes)).map(TimerQueue::requestFor);
     }
 
+    /** A client can send directly to the timer's topic. */
+    static boolean hasDueTime(MessageExt message) {
+        return DUE_TIME.matcher(Objects.requireNonNullElse(message.getProperty(TimerMessageStore.TIMER_OUT_MS), ""))
+                .matches();
+    }
+
     private static TimerRequest requestFor(MessageExt message) {
         return new TimerRequest(
                 message.getCommitLogOffset(),
                 message.getStoreSize(),
-                Long.parseLong(message.getProperties().getOrDefault(TimerMessageStore.TIMER_OUT_MS, "0")),
+                hasDueTime(message) ? Long.parseLong(message.getProperty(TimerMessageStore.TIMER_OUT_MS)) : 0,
                 System.currentTimeMillis(),
                 TimerMessageStore.MAGIC_DEFAULT,
                 message);

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.positions;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ final class TimerRecovery {
     private final TimerMessageStore timer;
     private final TimerQueue queue;
     private final TimerFiles files;
-    private final MissedRolls rolls;
+    private final BiConsumer<Entry, TimerRequest> verifiedEntries;
     private final long queueEnd;
     private final long lastLogOffset;
     private final long expiredBefore;
@@ -42,11 +43,17 @@ final class TimerRecovery {
 
     private long blockPosition;
 
-    TimerRecovery(TimerMessageStore timer, TimerQueue queue, TimerFiles files, MissedRolls rolls, long trustedUntil) {
+    /** @param verifiedEntries is given each of the last entries that stays, with its message */
+    TimerRecovery(
+            TimerMessageStore timer,
+            TimerQueue queue,
+            TimerFiles files,
+            BiConsumer<Entry, TimerRequest> verifiedEntries,
+            long trustedUntil) {
         this.timer = timer;
         this.queue = queue;
         this.files = files;
-        this.rolls = rolls;
+        this.verifiedEntries = verifiedEntries;
         this.trustedUntil = trustedUntil;
         metrics = new MetricsDraft(timer, queue);
         masterPosition = timer.getTimerCheckpoint().getMasterTimerQueueOffset();
@@ -119,8 +126,7 @@ final class TimerRecovery {
             if (message.isEmpty()) {
                 return false;
             }
-            rolls.onMessage(message.get());
-            rolls.onEntry(entry, message.get());
+            verifiedEntries.accept(entry, message.get());
         }
         // The entries beyond the checkpoint are removed, and counted when they are scheduled again.
         if (pending && position < masterPosition) {

@@ -9,8 +9,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -29,6 +32,7 @@ public final class TimerScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long IDLE_MS = 100;
     private static final long NEEDED_FROM_PERIOD_MS = 250;
+    private static final long CLOCK_POLL_NANOS = 5_000_000;
     private static final int BATCH = 256;
 
     /** A new master delivers no timed message until it has scheduled its backlog. */
@@ -48,9 +52,12 @@ public final class TimerScheduler {
 
     private final Reader reader;
     private final Writer writer;
+    private final TimerDelivery delivery;
+    private final LongSupplier clock;
+    private final Consumer<String> drops;
 
     /** Each thread holds its lock for one round of work on mapped files. This one comes first, because the reader waits for the writer. */
-    private final Lock reading = new ReentrantLock(true);
+    private final ReentrantLock reading = new ReentrantLock(true);
 
     private final Lock writing = new ReentrantLock(true);
 
@@ -81,7 +88,22 @@ public final class TimerScheduler {
     private volatile Pending firstPending = Pending.timed(0, 0);
     private long neededFromNanos = System.nanoTime();
 
-    private TimerScheduler(TimerMessageStore timer, LongConsumer unchecked) {
+    private Checkpoint seen = new Checkpoint(0, 0);
+
+    private record Checkpoint(long position, long readMs) {
+        /** A slave takes its master's values under the same monitor. */
+        static Checkpoint of(TimerMessageStore timer) {
+            synchronized (timer) {
+                TimerCheckpoint live = timer.getTimerCheckpoint();
+                return new Checkpoint(live.getMasterTimerQueueOffset(), live.getLastReadTimeMs());
+            }
+        }
+    }
+
+    private TimerScheduler(
+            TimerMessageStore timer, LongConsumer unchecked, Consumer<String> drops, LongSupplier clock) {
+        this.drops = drops;
+        this.clock = clock;
         this.unchecked = unchecked;
         this.timer = timer;
         checkpoint = timer.getTimerCheckpoint();
@@ -92,16 +114,26 @@ public final class TimerScheduler {
         pending = new PendingCursor(files);
         reader = new Reader(timer);
         writer = new Writer(timer);
+        delivery = new TimerDelivery(timer, clock, drops);
     }
 
-    /** Checks the files of a timer that is loaded and not started. */
-    public static TimerScheduler addTo(TimerMessageStore timer) {
-        return addTo(timer, bytes -> {});
+    /** Lets a timer that is not loaded yet read its last message, whatever its size. */
+    static void prepare(TimerMessageStore timer) {
+        TimerBuffers.addTo(timer, new TimerFiles(timer)::lastMessageBytes);
     }
 
-    /** @param unchecked is told how many bytes of the timer log a check has yet to read */
-    static TimerScheduler addTo(TimerMessageStore timer, LongConsumer unchecked) {
-        TimerScheduler scheduler = new TimerScheduler(timer, unchecked);
+    /**
+     * Checks the files of a timer that is loaded and not started.
+     *
+     * @param unchecked is told how many bytes of the timer log a check has yet to read
+     * @param drops is told of messages that will never be delivered
+     * @param clock the time of day
+     */
+    static TimerScheduler addTo(
+            TimerMessageStore timer, LongConsumer unchecked, Consumer<String> drops, LongSupplier clock) {
+        TimerScheduler scheduler = new TimerScheduler(timer, unchecked, drops, clock);
+        TimerBuffers.addTo(timer, scheduler::nextReadBytes);
+        timer.setDequeueGetService(scheduler.delivery);
         timer.setEnqueueGetService(scheduler.reader);
         timer.setEnqueuePutService(scheduler.writer);
         if (scheduler.checkpoint instanceof SyncedCheckpoint synced) {
@@ -111,6 +143,12 @@ public final class TimerScheduler {
             scheduler.recover(Long.MAX_VALUE);
         }
         return scheduler;
+    }
+
+    private int nextReadBytes() {
+        return reading.isHeldByCurrentThread()
+                ? queue.messageBytesAt(timer.getQueueOffset())
+                : delivery.largestDueBytes();
     }
 
     /**
@@ -147,10 +185,10 @@ public final class TimerScheduler {
     }
 
     static void startDelivery(TimerMessageStore timer) {
-        // Nothing may get into a slot that the last master has read, whose clock may have been ahead: it is never
-        // read again. A timer that is delivering writes such a message immediately.
+        // Nothing may get into a slot that the last master has read. The writer takes the time from there to this
+        // clock.
         timer.syncLastReadTimeMs();
-        ServiceInternals.advanceWriteTime(timer, timer.getCurrReadTimeMs());
+        ServiceInternals.setWriteTime(timer, timer.getCurrReadTimeMs());
         timer.setShouldRunningDequeue(true);
     }
 
@@ -177,10 +215,12 @@ public final class TimerScheduler {
         exclusively(() -> {
             if (!leading) {
                 leavePipeline();
+                delivery.onTruncation();
                 if (queue.end() < timer.getQueueOffset()) {
                     checkpoint.setMasterTimerQueueOffset(Math.min(checkpoint.getMasterTimerQueueOffset(), queue.end()));
                     rewind(queue.end());
                 }
+                seen = Checkpoint.of(timer);
             }
         });
     }
@@ -195,8 +235,7 @@ public final class TimerScheduler {
         long dispatched = StoreInternals.innermost(queue.store()).getReputFromOffset();
         long unscheduled = queue.logOffsetAt(Math.max(queue.begin(), timer.getCommitQueueOffset()));
         // The slack leaves time to sync and to replicate a copy before its original is deleted.
-        long passedMs =
-                Math.max(settledUntilMs() - slots.slackMs(), System.currentTimeMillis() - RetentionHold.MAX_OVERDUE_MS);
+        long passedMs = Math.max(settledUntilMs() - slots.slackMs(), clock.getAsLong() - RetentionHold.MAX_OVERDUE_MS);
         missedRolls.onReadTime(settledUntilMs(), passedByMasterMs(settledUntilMs()));
         firstPending = Pending.timed(unscheduled == TimerQueue.NO_ENTRY ? dispatched : unscheduled, 0)
                 .orEarlier(pending.moveTo(passedMs, queue.store().getMinPhyOffset()))
@@ -221,6 +260,12 @@ public final class TimerScheduler {
     /** Returns whether it may have more to do. */
     private boolean moveToMaster() {
         leavePipeline();
+        Checkpoint taken = Checkpoint.of(timer);
+        // An older one may cover what a truncation has removed since.
+        if (!taken.equals(seen)) {
+            seen = taken;
+            delivery.onProgress(Math.min(taken.position(), queue.end()), taken.readMs());
+        }
         long last = timer.getQueueOffset() - 1;
         if (queue.begin() < knownBegin || (last >= queue.begin() && queue.logOffsetAt(last) != knownLogOffset)) {
             recover(missedRolls.firstBefore(Long.MAX_VALUE).map(Entry::offset).orElse(Long.MAX_VALUE));
@@ -229,7 +274,7 @@ public final class TimerScheduler {
         if (target < timer.getQueueOffset()) {
             rewind(target);
         }
-        ServiceInternals.advanceWriteTime(timer, System.currentTimeMillis());
+        ServiceInternals.setWriteTime(timer, clock.getAsLong());
         long from = Math.max(timer.getQueueOffset(), queue.begin());
         moveTo(from);
         long readMs = checkpoint.getLastReadTimeMs();
@@ -296,13 +341,28 @@ public final class TimerScheduler {
         long readMs = checkpoint.getLastReadTimeMs();
         missedRolls.forgetAfter(TimerQueue.NO_ENTRY);
         missedRolls.continueAt(readMs - slots.slackMs());
-        moveTo(new TimerRecovery(timer, queue, files, missedRolls, trustedUntil).run(unchecked));
+        moveTo(new TimerRecovery(timer, queue, files, this::onRecovered, trustedUntil).run(unchecked));
         pending.onTruncation();
         // Before the next checkpoint, which would otherwise move back by these slots.
         for (long slotMs = missedRolls.checkedUntilMs(); slotMs <= readMs; slotMs += slots.precisionMs()) {
             missedRolls.checkUntil(slotMs);
         }
         findNeededFrom();
+    }
+
+    private void onRecovered(Entry entry, TimerRequest message) {
+        missedRolls.onMessage(message);
+        missedRolls.onEntry(entry, message);
+        delivery.onMessage(message);
+    }
+
+    private boolean asMaster(Runnable task) {
+        synchronized (role) {
+            if (leading) {
+                task.run();
+            }
+            return leading;
+        }
     }
 
     private void rewind(long position) {
@@ -363,13 +423,33 @@ public final class TimerScheduler {
                     return moveToMaster() || leadIfCaughtUp();
                 }
                 // RocketMQ returns to its checkpoint when it notices the new role, so it must not have moved before.
-                return queue.store().getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE && timer.enqueue(0);
+                return queue.store().getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE && readAsMaster();
             } catch (RuntimeException e) {
                 LOG.warn("agent: timed messages could not be scheduled; retrying", e);
                 return false;
             } finally {
                 reading.unlock();
             }
+        }
+
+        private boolean readAsMaster() {
+            long deleted = queue.begin() - timer.getQueueOffset();
+            boolean read = timer.enqueue(0);
+            long position = timer.getQueueOffset();
+            if (deleted > 0 && position >= queue.begin()) {
+                drops.accept("the files of " + deleted + " timed messages were deleted before these were scheduled");
+            }
+            // RocketMQ would try such a message forever.
+            if (!read
+                    && queue.read(position)
+                            .filter(next -> !TimerQueue.hasDueTime(next.getMsg()))
+                            .isPresent()) {
+                drops.accept("the message at offset " + queue.logOffsetAt(position)
+                        + " in the timer's topic has no due time");
+                ServiceInternals.skipEntry(timer);
+                return true;
+            }
+            return read;
         }
     }
 
@@ -384,6 +464,7 @@ public final class TimerScheduler {
             writing.lock();
             try {
                 if (pipelined) {
+                    awaitClock();
                     rollMissed();
                     super.fetchAndPutTimerRequest();
                     return;
@@ -392,6 +473,12 @@ public final class TimerScheduler {
                 writing.unlock();
             }
             waitForRunning(IDLE_MS);
+        }
+
+        private void awaitClock() {
+            while (leading && !isStopped() && !delivery.followClock(TimerScheduler.this::asMaster)) {
+                LockSupport.parkNanos(CLOCK_POLL_NANOS);
+            }
         }
 
         private void rollMissed() throws Exception {
@@ -422,10 +509,24 @@ public final class TimerScheduler {
 
         @Override
         protected void putMessageToTimerWheel(TimerRequest message) {
-            missedRolls.onMessage(message);
-            long writeMs = ServiceInternals.writeTimeMs(timer);
             long slotMs = slots.slotOf(message);
-            boolean near = slotMs == message.getDelayTime() && slotMs - writeMs < slots.windowMs();
+            if (!TimerFiles.canBeStoredAgain(message, slotMs)) {
+                // RocketMQ would never finish its slot.
+                if (leading) {
+                    drops.accept("the timed message at offset " + message.getOffsetPy() + " has invalid properties");
+                }
+                message.idempotentRelease(true);
+                return;
+            }
+            awaitClock();
+            if (!leading && slotMs <= files.horizonMs()) {
+                message.idempotentRelease(true);
+                return;
+            }
+            missedRolls.onMessage(message);
+            delivery.onMessage(message);
+            long writeMs = ServiceInternals.writeTimeMs(timer);
+            boolean near = slotMs == message.getDelayTime() && Math.abs(slotMs - writeMs) < slots.windowMs();
             if (near || (leading && message.getDelayTime() < writeMs)) {
                 super.putMessageToTimerWheel(message);
                 return;

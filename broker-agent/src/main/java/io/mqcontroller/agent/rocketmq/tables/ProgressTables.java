@@ -74,10 +74,13 @@ final class ProgressTables {
         // A slave that acts as master has a progress of its own.
         if (!timer.isShouldRunningDequeue()) {
             TimerCheckpoint own = broker.getTimerCheckpoint();
-            own.setMasterTimerQueueOffset(theirs.getMasterTimerQueueOffset());
-            own.setLastReadTimeMs(theirs.getLastReadTimeMs());
-            // Or the timer's next flush would put its own time back.
-            timer.syncLastReadTimeMs();
+            // The scheduler reads both as one fact.
+            synchronized (timer) {
+                own.setMasterTimerQueueOffset(theirs.getMasterTimerQueueOffset());
+                own.setLastReadTimeMs(theirs.getLastReadTimeMs());
+                // Or the timer's next flush would put its own time back.
+                timer.syncLastReadTimeMs();
+            }
             own.getDataVersion().assignNewOne(theirs.getDataVersion());
         }
     }

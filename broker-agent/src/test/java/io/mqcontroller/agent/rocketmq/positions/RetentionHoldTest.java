@@ -57,7 +57,9 @@ class RetentionHoldTest extends BrokerScenario {
     void aTimedMessageKeepsItsFileUntilItIsDelivered(long scheduled) {
         long dueMs = System.currentTimeMillis() / 1_000 * 1_000 + 3_600_000;
         timer.getTimerCheckpoint().setMasterTimerQueueOffset(scheduled);
-        assertHeld(TimerMessageStore.TIMER_TOPIC, Map.of("TIMER_OUT_MS", Long.toString(dueMs), "REAL_TOPIC", "t"));
+        assertHeld(
+                TimerMessageStore.TIMER_TOPIC,
+                Map.of("TIMER_OUT_MS", Long.toString(dueMs), "REAL_TOPIC", "t", "REAL_QID", "0"));
         HeldFiles held = positions.retentionHold().orElseThrow();
         assertEquals("a timed message", held.cause());
         assertEquals(2 * fileBytes, held.bytes());

@@ -50,6 +50,7 @@ class TimerSchedulerTest extends StoreScenario {
     private DefaultMessageStore store;
     private TimerMessageStore timer;
     private TimerScheduler scheduler;
+    private volatile long clockAheadMs;
 
     enum Damage {
         LOG_LOST,
@@ -112,7 +113,7 @@ class TimerSchedulerTest extends StoreScenario {
         send("a", 10, -10);
         pending.addAll(send("b", 10, 10));
         loadTimer();
-        scheduler = TimerScheduler.addTo(timer);
+        scheduler = addScheduler();
         setMasterCheckpoint(20);
 
         scheduler.lead();
@@ -126,7 +127,7 @@ class TimerSchedulerTest extends StoreScenario {
         stopTimer();
         pending.addAll(send("a", 600, 10));
         loadTimer();
-        scheduler = TimerScheduler.addTo(timer);
+        scheduler = addScheduler();
         setMasterCheckpoint(600);
 
         scheduler.lead();
@@ -241,7 +242,7 @@ class TimerSchedulerTest extends StoreScenario {
         stopTimer();
 
         loadTimer();
-        TimerScheduler.addTo(timer);
+        addScheduler();
 
         assertEquals(20, timer.getQueueOffset());
         assertEquals(20, timer.getAllCongestNum());
@@ -258,7 +259,7 @@ class TimerSchedulerTest extends StoreScenario {
         assertEquals(1, timer.getTimerWheel().getSlot(storedMs + 60_000).num);
     }
 
-    /** The master has a later slot, as an unmodified broker may. Its clock is ahead, so that the test need not wait. */
+    /** The master has a later slot, as an unmodified broker may. */
     @Test
     void aPromotionRollsWhatTheMasterHasNotRolledYet() throws IOException {
         useWindowOfAMinute();
@@ -266,8 +267,7 @@ class TimerSchedulerTest extends StoreScenario {
         long storedMs = sendBeyondTheWindow("not rolled", 0);
         sendBeyondTheWindow("rolled", 1);
         followMasterTo(3);
-        timer.getTimerCheckpoint().setLastReadTimeMs(storedMs + 63_000);
-        timer.syncLastReadTimeMs();
+        setMasterCheckpoint(3, storedMs + 63_000);
 
         scheduler.lead();
 
@@ -398,8 +398,15 @@ class TimerSchedulerTest extends StoreScenario {
 
     /** Returns the second in which it was stored. */
     private long sendBeyondTheWindow(String key, int rolls) {
-        Map<String, String> properties = new HashMap<>(
-                Map.of("TIMER_OUT_MS", Long.toString(masterTimeMs + 3_600_000), "UNIQ_KEY", key, "REAL_TOPIC", "t"));
+        Map<String, String> properties = new HashMap<>(Map.of(
+                "TIMER_OUT_MS",
+                Long.toString(masterTimeMs + 3_600_000),
+                "UNIQ_KEY",
+                key,
+                "REAL_TOPIC",
+                "t",
+                "REAL_QID",
+                "0"));
         if (rolls > 0) {
             properties.put("TIMER_ROLL_TIMES", Integer.toString(rolls));
             properties.put("TIMER_ENQUEUE_MS", Long.toString(System.currentTimeMillis() + 60_000));
@@ -409,6 +416,10 @@ class TimerSchedulerTest extends StoreScenario {
         assertTrue(store.putMessage(message).isOk());
         awaitDispatch();
         return message.getStoreTimestamp() / 1_000 * 1_000;
+    }
+
+    private TimerScheduler addScheduler() {
+        return TimerScheduler.addTo(timer, bytes -> {}, drop -> {}, () -> System.currentTimeMillis() + clockAheadMs);
     }
 
     private void loadTimer() throws IOException {
@@ -424,7 +435,7 @@ class TimerSchedulerTest extends StoreScenario {
 
     private void startTimer() throws IOException {
         loadTimer();
-        scheduler = TimerScheduler.addTo(timer);
+        scheduler = addScheduler();
         replica.replicateWith(new ReplicatedState() {
             @Override
             public void truncate(long end, Runnable truncation) {
@@ -454,10 +465,12 @@ class TimerSchedulerTest extends StoreScenario {
         setMasterCheckpoint(position, masterTimeMs);
     }
 
+    /** The clock follows a read time in the future, so that a test need not wait for it. */
     private void setMasterCheckpoint(long position, long readMs) {
-        timer.getTimerCheckpoint().setMasterTimerQueueOffset(position);
+        clockAheadMs = Math.max(0, readMs - System.currentTimeMillis());
         timer.getTimerCheckpoint().setLastReadTimeMs(readMs);
         timer.syncLastReadTimeMs();
+        timer.getTimerCheckpoint().setMasterTimerQueueOffset(position);
     }
 
     private void followMasterTo(long position) {

@@ -103,6 +103,8 @@ class LayersTest {
                         ".fencing",
                         ".replication",
                         ".positions",
+                        ".transactions",
+                        ".pops",
                         ".compaction",
                         ".queues",
                         ".comparison",

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Key;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Kind;
 import io.mqcontroller.agent.store.SyncedCopies;
@@ -65,15 +66,20 @@ record LiveProgress(BrokerController broker) {
         }
     }
 
-    /** Writes and syncs only the files that hold these kinds. */
-    void save(Set<Kind> kinds, SyncedCopies files) throws IOException {
+    /** RocketMQ commits the offset of a pop later, from this buffer. */
+    void forgetBufferedPops() {
+        ServiceInternals.clear(broker.getPopMessageProcessor().getPopBufferMergeService());
+    }
+
+    /** Writes and syncs only the files that hold these kinds, and that of the consumer offsets on request. */
+    void save(Set<Kind> kinds, boolean offsets, SyncedCopies files) throws IOException {
         if (kinds.contains(Kind.TIMER_READ_TIME) || kinds.contains(Kind.TIMER_QUEUE)) {
             checkpoint().flush();
         }
         if (kinds.contains(Kind.DELAY_LEVEL)) {
             persist(broker.getScheduleMessageService(), files);
         }
-        if (!Collections.disjoint(kinds, CONSUMER_OFFSETS)) {
+        if (offsets || !Collections.disjoint(kinds, CONSUMER_OFFSETS)) {
             persist(broker.getConsumerOffsetManager(), files);
         }
     }

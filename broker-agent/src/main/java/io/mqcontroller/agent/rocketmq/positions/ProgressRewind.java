@@ -17,9 +17,11 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Moves the services' positions back before a truncation, to where they were when the commit log ended there. A truncation may remove
- * the delivered copies of messages and keep the originals. The replica would skip those if it were elected before it has saved its new
- * master's positions. For any thread; the lock covers local disk work only, and a promotion does not take it.
+ * Moves the services' positions back before a truncation, to where they were when the commit log ended there, and the consumer offsets
+ * to their {@link OffsetLimits}. A truncation may remove the delivered copies of messages, or the checkpoints of pops, and keep the
+ * originals. The replica would skip those if it were elected before it has saved its new master's positions.
+ *
+ * <p>For any thread; the lock covers local disk work only, and a promotion does not take it.
  */
 @NullMarked
 final class ProgressRewind {
@@ -97,29 +99,37 @@ final class ProgressRewind {
     private synchronized void rewindAround(long end, Runnable truncation) {
         sample();
         Progress limit = history.at(end);
-        rewind(limit, history.after(end));
+        OffsetLimits offsets = OffsetLimits.at(end, live.broker(), store);
+        live.forgetBufferedPops();
+        rewind(limit, history.after(end), offsets.apply() || offsets.coversPops());
         history.add(end, live.read());
         if (savedLogEnd > end) {
             saveHistory();
         }
         truncation.run();
         // Until now, the log was long enough for the slave to take newer positions from a restarted master.
-        rewind(limit, List.of(live.read()));
+        rewind(limit, List.of(live.read()), offsets.apply());
     }
 
-    /** @param later what the files may hold */
-    private void rewind(Progress limit, List<Progress> later) {
+    /**
+     * @param later what the files may hold
+     * @param offsetsAhead whether the file of consumer offsets must be saved in any case
+     */
+    private void rewind(Progress limit, List<Progress> later, boolean offsetsAhead) {
         Set<Progress.Kind> ahead = EnumSet.noneOf(Progress.Kind.class);
         for (Progress progress : later) {
             progress.rewindsTo(limit).keySet().forEach(key -> ahead.add(key.kind()));
         }
-        if (ahead.isEmpty()) {
+        if (ahead.isEmpty() && !offsetsAhead) {
             return;
         }
-        LOG.info("agent: the positions {} move back with the truncation of the commit log", ahead);
+        LOG.info(
+                "agent: the positions {}{} move back with the truncation of the commit log",
+                ahead,
+                offsetsAhead ? " and consumer offsets" : "");
         live.read().rewindsTo(limit).forEach(live::move);
         try {
-            live.save(ahead, files);
+            live.save(ahead, offsetsAhead, files);
         } catch (IOException | UncheckedIOException e) {
             // A failed disk is a reason for a truncation, and must not prevent it.
             LOG.warn("agent: the positions cannot be saved before the truncation; check the disk: {}", e.toString());

@@ -3,9 +3,15 @@ package io.mqcontroller.agent.rocketmq.positions;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
+import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.ConfigManager;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -22,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * would never be delivered.
  *
  * <p>A save takes a snapshot, waits for the log, and then writes the snapshot. Even an unsynced write must wait, because the kernel may
- * flush it at any time. This applies to masters and slaves with {@code SYNC_FLUSH}. {@link ProgressRewind} keeps the same rule across a
- * truncation. For any thread.
+ * flush it at any time. This applies to masters and slaves with {@code SYNC_FLUSH}, and to the file of consumer offsets in either mode.
+ * {@link ProgressRewind} keeps the same rule across a truncation. For any thread.
  */
 @NullMarked
 public final class ProgressSync {
@@ -35,12 +41,22 @@ public final class ProgressSync {
     private static final long POLL_NANOS = 500_000;
 
     private final DefaultMessageStore store;
+    private final LongConsumer syncUpTo;
     private volatile boolean inheritedLogSynced;
 
     /** The flush position at which the last wait gave up. */
     private volatile long stuckAt = -1;
 
+    /** The last sync for the consumer offsets with {@code ASYNC_FLUSH}. Guarded by their table's monitor. */
+    private CompletableFuture<Boolean> ownSync = CompletableFuture.completedFuture(true);
+
     ProgressSync(DefaultMessageStore store) {
+        this(store, end -> new LogRanges(store).sync(store.getFlushedWhere(), end));
+    }
+
+    /** @param syncUpTo returns when the log is on the disk up to this offset */
+    ProgressSync(DefaultMessageStore store, LongConsumer syncUpTo) {
+        this.syncUpTo = syncUpTo;
         this.store = store;
     }
 
@@ -60,6 +76,54 @@ public final class ProgressSync {
     @Nullable
     String beforePersist(ConfigManager table, String encoded) {
         return !Thread.holdsLock(table) || awaitLog() ? encoded : null;
+    }
+
+    /**
+     * Does the same for the consumer offsets, also with {@code ASYNC_FLUSH}. That mode risks the last messages in a power cut, but an
+     * offset that outlives its pop's checkpoint would lose a message of any age.
+     */
+    @Nullable
+    String beforeOffsetsPersist(ConfigManager table, String encoded) {
+        if (store.isSyncDiskFlush() || !Thread.holdsLock(table)) {
+            return beforePersist(table, encoded);
+        }
+        return syncLog() ? encoded : null;
+    }
+
+    /** RocketMQ's thread leaves a few pages unsynced for 10 s. Another thread syncs them, because a hung disk must not block this one. */
+    private boolean syncLog() {
+        long end = store.getCommitLog().getMappedFileQueue().getMaxWrotePosition();
+        if (store.isShutdown() || (inheritedLogSynced && store.getFlushedWhere() >= end)) {
+            return store.getFlushedWhere() >= end;
+        }
+        if (!ownSync.isDone()) {
+            return false;
+        }
+        ownSync = CompletableFuture.supplyAsync(
+                () -> syncUntil(end), task -> SpareThreads.runHereIfNeeded("mqagent-sync-log", task));
+        try {
+            return ownSync.get(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn(
+                    "agent: the commit log was not synced, so offsets are not saved; check its disk: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    private boolean syncUntil(long end) {
+        LogRanges log = new LogRanges(store);
+        // RocketMQ empties its write buffer every 200 ms.
+        while (log.end()
+                < Math.min(end, store.getCommitLog().getMappedFileQueue().getMaxWrotePosition())) {
+            if (store.isShutdown()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        syncUpTo.accept(end);
+        return syncInheritedLog();
     }
 
     /**

@@ -50,7 +50,7 @@ final class SyncedOffsets {
 
         @Override
         public @Nullable String encode(boolean pretty) {
-            return sync.beforePersist(this, super.encode(pretty));
+            return sync.beforeOffsetsPersist(this, super.encode(pretty));
         }
     }
 
@@ -65,7 +65,7 @@ final class SyncedOffsets {
 
         @Override
         public @Nullable String encode(boolean pretty) {
-            return sync.beforePersist(this, super.encode(pretty));
+            return sync.beforeOffsetsPersist(this, super.encode(pretty));
         }
     }
 

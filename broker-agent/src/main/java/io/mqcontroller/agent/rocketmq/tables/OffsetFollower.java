@@ -75,6 +75,12 @@ final class OffsetFollower {
     private Set<String> pairs;
 
     private boolean caughtUp;
+
+    /** Whether the master's last response continues the offsets that were taken, so that the master has not restarted since. */
+    private boolean sameHistory = true;
+
+    /** Whether an offset has moved back or was dropped, and the stored ones do not show that yet. */
+    private boolean movedBack;
     /** Whether {@link #pairs} has all of them. */
     private boolean hasAllPairs;
 
@@ -178,6 +184,7 @@ final class OffsetFollower {
         }
         ChangesReply reply = ChangesReply.parse(Peer.bodyOf(master.address(), response));
         caughtUp = reply.offsets().complete();
+        sameHistory = reply.offsets().revision().history() == known.history();
         OptionalLong asOf = OptionalLong.of(reply.handOver());
         boolean all = !asOf.equals(offsetsAsOf);
         others.onVersions(reply.topics(), reply.groups());
@@ -192,6 +199,11 @@ final class OffsetFollower {
         offer(take, caughtUp ? asOf : offsetsAsOf, all, MasterProgress.in(response));
         if (pairs != null && hasAllPairs) {
             settleMissingPairs();
+        }
+        if (movedBack && pairs == null) {
+            // Covers a tail whose checkpoints could not be read before its truncation.
+            movedBack = false;
+            broker.getConsumerOffsetManager().persist();
         }
         complete |= offsetsAsOf.isPresent() && pairs == null;
         // A hand-over includes the queues: a topic may have been deleted just before it.
@@ -211,6 +223,7 @@ final class OffsetFollower {
             missing.keySet().removeIf(others.survivingPairs().orElseThrow().negate());
             pairs.addAll(OffsetRestore.offer(master, missing));
         }
+        movedBack |= !missing.isEmpty();
         change(() -> offsets.retain(pairs));
         pairs = null;
     }
@@ -249,9 +262,11 @@ final class OffsetFollower {
         }
     }
 
-    /** Until copying has begun, the log may hold what the master does not have. */
+    /** Until copying has begun, or has resumed after the master's restart, the log may hold what the master does not have. */
     private long copiedEnd() {
-        return complete || master.isReplicating() ? broker.getMessageStore().getMaxPhyOffset() : -1;
+        return (complete && sameHistory) || master.isReplicating()
+                ? broker.getMessageStore().getMaxPhyOffset()
+                : -1;
     }
 
     private void takeOffsets(OffsetChanges.Page page) {
@@ -259,6 +274,7 @@ final class OffsetFollower {
             pairs = new HashSet<>();
             others.onNewHistory();
         }
+        movedBack |= pairs != null && offsets.isAheadOf(page.changed());
         offsets.apply(page.changed());
         known = page.revision();
         if (pairs != null) {

@@ -51,6 +51,21 @@ final class OffsetTable {
         return all;
     }
 
+    /** Whether an offset here is higher than in these entries. */
+    boolean isAheadOf(Map<String, ? extends Map<Integer, Long>> theirs) {
+        for (Map.Entry<String, ? extends Map<Integer, Long>> pair : theirs.entrySet()) {
+            Map<Integer, Long> own = offsets.getOffsetTable().get(pair.getKey());
+            if (own != null) {
+                for (Map.Entry<Integer, Long> queue : own.entrySet()) {
+                    if (queue.getValue() > pair.getValue().getOrDefault(queue.getKey(), -1L)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
     /** Sets these entries to the master's; entries without queues are removed. */
     void apply(Map<String, ? extends Map<Integer, Long>> changed) {
         changed.forEach((key, queues) -> {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
+import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.broker.BrokerController;
@@ -53,6 +54,14 @@ public abstract class BrokerScenario extends StoreScenario {
         MessageExtBrokerInner message = StoreReplica.message("m", properties);
         message.setTopic(topic);
         assertTrue(store.putMessage(message).isOk());
+    }
+
+    /** From 5.4 on, RocketMQ's services count what they read in an object that only an initialized broker has. */
+    protected void addMetrics() throws ReflectiveOperationException {
+        Field metrics = BrokerController.class.getDeclaredField("brokerMetricsManager");
+        metrics.setAccessible(true);
+        metrics.set(
+                broker, metrics.getType().getConstructor(BrokerController.class).newInstance(broker));
     }
 
     protected void awaitDispatch() {

@@ -509,7 +509,7 @@ public final class StoreReplica implements AutoCloseable {
     }
 
     /** Restarts as after a power cut, before which this part of the log had not reached the disk. */
-    void lose(long from, long until) throws Exception {
+    public void lose(long from, long until) throws Exception {
         close();
         for (long base = from - from % FILE_BYTES; base < until; base += FILE_BYTES) {
             Path path = folder.resolve("commitlog").resolve(UtilAll.offset2FileName(base));

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.tables.ChangesReply;
 import io.mqcontroller.agent.tables.OffsetChanges;
@@ -10,6 +11,7 @@ import io.mqcontroller.agent.tables.Revision;
 import io.mqcontroller.proto.controller.TableChangesReply;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.offset.LmqConsumerOffsetManager;
@@ -62,6 +64,15 @@ class OffsetTableTest {
     @BeforeAll
     static void makeBroker(@TempDir Path store) {
         broker = UnstartedBroker.in(store);
+    }
+
+    @Test
+    void aFormerMasterNoticesOffsetsThatItsSuccessorLacks() {
+        first.offsets.commitOffset("test", "g", "t", 0, 5);
+
+        assertTrue(first.table.isAheadOf(Map.of("t@g", Map.of(0, 4L))));
+        assertTrue(first.table.isAheadOf(Map.of("t@g", Map.of(1, 9L))));
+        assertFalse(first.table.isAheadOf(Map.of("t@g", Map.of(0, 5L), "u@g", Map.of(0, 1L))));
     }
 
     @Test

@@ -95,6 +95,13 @@ public final class TransactionThreads {
         protected void onWaitEnd() {
             writing = true;
             try {
+                long nowWallMs = System.currentTimeMillis();
+                for (MessageQueueOpContext buffer : buffers) {
+                    // After the clock was set back, the next write would wait until it has caught up.
+                    if (buffer.getLastWriteTimestamp() > nowWallMs) {
+                        buffer.setLastWriteTimestamp(0);
+                    }
+                }
                 super.onWaitEnd();
             } finally {
                 writing = false;

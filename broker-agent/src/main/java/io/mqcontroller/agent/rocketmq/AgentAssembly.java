@@ -41,6 +41,8 @@ import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.PeerClient;
 import io.mqcontroller.agent.rocketmq.peers.PeerKeepAlive;
+import io.mqcontroller.agent.rocketmq.pops.MisdatedPopHook;
+import io.mqcontroller.agent.rocketmq.pops.PopRecords;
 import io.mqcontroller.agent.rocketmq.positions.ProgressSync;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.process.BrokerCompanion;
@@ -387,6 +389,7 @@ final class AgentAssembly {
                         tables.topicHook(),
                         permitted,
                         new SentBackHook(writes),
+                        new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
                         new MinimumHook(writes, replication::commitRule),
                         admission.bornHosts()));
     }
@@ -426,6 +429,7 @@ final class AgentAssembly {
         repeat(replication::disconnectOvertakenSlaves, 1_000);
         repeat(replication::disconnectRemovedSlaves, 1_000);
         repeat(this::checkRebuild, 1_000);
+        repeat(claims::followClock, 1_000);
     }
 
     private void repeat(Runnable task, long periodMs) {

@@ -9,7 +9,9 @@ import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.WrittenConfiguration;
+import io.mqcontroller.agent.rocketmq.pops.PopRevival;
 import io.mqcontroller.agent.rocketmq.routes.RouteRegistration;
+import io.mqcontroller.agent.rocketmq.transactions.TransactionCheck;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.List;
@@ -75,6 +77,8 @@ final class AgentBrokerController extends BrokerController {
             return false;
         }
         TransactionThreads.replaceIn(this);
+        TransactionCheck.replaceIn(this, parts::runsMasterServices);
+        PopRevival.replaceIn(this);
         parts.onStoreLoaded();
         ReplicasManager stock = replicasManager;
         replicasManager = parts.replicasManager();
@@ -135,6 +139,19 @@ final class AgentBrokerController extends BrokerController {
     @Override
     public boolean isScheduleServiceStart() {
         return deliversDelayLevels;
+    }
+
+    /**
+     * Corrects a start time that lies in the future because the clock was set back. Pop revival, which calls this every few seconds in each
+     * role, and the periodic registration with name servers would wait for that time.
+     */
+    @Override
+    public long getShouldStartTime() {
+        long latestMs = System.currentTimeMillis() + getMessageStoreConfig().getDisappearTimeAfterStart();
+        if (shouldStartTime > latestMs) {
+            shouldStartTime = latestMs;
+        }
+        return shouldStartTime;
     }
 
     /** Sends the writes of a master's services to its own store, also while its role changes. RocketMQ would reject or divert them. */

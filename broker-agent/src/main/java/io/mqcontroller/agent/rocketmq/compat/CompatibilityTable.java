@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageUtil;
 import org.apache.rocketmq.common.KeyBuilder;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.PopAckConstants;
@@ -332,7 +333,7 @@ public final class CompatibilityTable {
                             "initializeMessageStore recoverAndInitService initializeRemotingServer registerMessageStoreHook",
                             "setRequestPipeline getPutMessageFutureExecutor changeSpecialServiceStatus",
                             "changeScheduleServiceStatus isScheduleServiceStart",
-                            "peekMasterBroker getBroker2Client registerBrokerAll registerSingleTopicAll",
+                            "getShouldStartTime peekMasterBroker getBroker2Client registerBrokerAll registerSingleTopicAll",
                             "registerProcessor getBrokerAddr doRegisterBrokerAll start startServiceWithoutCondition",
                             "shutdown shutdownBasicService"),
                     overrides(
@@ -382,6 +383,10 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
                     overrides(ROCKETMQ + METRICS_THREAD, "run onWaitEnd"),
+                    overrides(
+                            ROCKETMQ + "broker/transaction/TransactionalMessageCheckService",
+                            "start waitForRunning onWaitEnd"),
+                    overrides(ROCKETMQ + "broker/processor/PopReviveService", "getReviveMessage"),
                     overrides(ROCKETMQ + "broker/transaction/queue/TransactionalOpBatchService", "run onWaitEnd"),
                     overrides(ROCKETMQ + WHEEL, "flush getAllNum putSlot reviseSlot"),
                     overrides(ROCKETMQ + "store/timer/TimerCheckpoint", "flush shutdown"),
@@ -567,6 +572,32 @@ public final class CompatibilityTable {
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
             constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
+            constant(
+                    PROPERTIES,
+                    "PROPERTY_CHECK_IMMUNITY_TIME_IN_SECONDS",
+                    MessageConst.PROPERTY_CHECK_IMMUNITY_TIME_IN_SECONDS),
+            constant(PROPERTIES, "PROPERTY_PRODUCER_GROUP", MessageConst.PROPERTY_PRODUCER_GROUP),
+            constant(PROPERTIES, "PROPERTY_TIMER_DEQUEUE_MS", MessageConst.PROPERTY_TIMER_DEQUEUE_MS),
+            constant(PROPERTIES, "PROPERTY_TRANSACTION_CHECK_TIMES", MessageConst.PROPERTY_TRANSACTION_CHECK_TIMES),
+            constant(
+                    PROPERTIES,
+                    "PROPERTY_TRANSACTION_PREPARED_QUEUE_OFFSET",
+                    MessageConst.PROPERTY_TRANSACTION_PREPARED_QUEUE_OFFSET),
+            constant(
+                    PROPERTIES,
+                    "PROPERTY_UNIQ_CLIENT_MESSAGE_ID_KEYIDX",
+                    MessageConst.PROPERTY_UNIQ_CLIENT_MESSAGE_ID_KEYIDX),
+            constant("common/PopAckConstants", "ACK_TAG", PopAckConstants.ACK_TAG),
+            constant("common/PopAckConstants", "CK_TAG", PopAckConstants.CK_TAG),
+            constant("common/PopAckConstants", "SPLIT", PopAckConstants.SPLIT),
+            constant(
+                    "broker/transaction/queue/TransactionalMessageUtil",
+                    "OFFSET_SEPARATOR",
+                    TransactionalMessageUtil.OFFSET_SEPARATOR),
+            constant(
+                    "broker/transaction/queue/TransactionalMessageUtil",
+                    "REMOVE_TAG",
+                    TransactionalMessageUtil.REMOVE_TAG),
             constant(PROPERTIES, "PROPERTY_MESSAGE_REPLY_TO_CLIENT", MessageConst.PROPERTY_MESSAGE_REPLY_TO_CLIENT),
             constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_SCHEDULE_TOPIC", TopicValidator.RMQ_SYS_SCHEDULE_TOPIC),

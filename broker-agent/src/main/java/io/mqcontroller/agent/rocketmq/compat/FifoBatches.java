@@ -2,8 +2,10 @@ package io.mqcontroller.agent.rocketmq.compat;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +22,7 @@ public final class FifoBatches {
     private final Class<?> batchType;
     private final Method offsets;
     private final Method acknowledged;
+    private final Map<String, Method> timeMethods = new HashMap<>();
 
     private FifoBatches(Object manager) {
         this.manager = (ConfigManager) manager;
@@ -28,6 +31,16 @@ public final class FifoBatches {
             batchType = Class.forName(table.getDeclaringClass().getName() + "$OrderInfo");
             offsets = batchType.getMethod("getOffsetList");
             acknowledged = batchType.getMethod("getCommitOffsetBit");
+            for (Method method : List.of(
+                    batchType.getMethod("getPopTime"),
+                    batchType.getMethod("getInvisibleTime"),
+                    batchType.getMethod("getQueueOffset", int.class),
+                    batchType.getMethod("getOffsetNextVisibleTime"),
+                    batchType.getMethod("setOffsetNextVisibleTime", Map.class),
+                    batchType.getMethod("getLastConsumeTimestamp"),
+                    batchType.getMethod("setLastConsumeTimestamp", long.class))) {
+                timeMethods.put(method.getName(), method);
+            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
                     "the FIFO state of this RocketMQ release cannot be replicated: " + e + "; use "
@@ -61,6 +74,41 @@ public final class FifoBatches {
                 .isPresent();
     }
 
+    /**
+     * Notes the time of a change in the batch, so that {@link #followClock} can tell which of its times a wrong clock has written.
+     */
+    public void noteChange(String topicAtGroup, int queue, long nowWallMs) {
+        followClock(topicAtGroup, queue, nowWallMs);
+        batch(topicAtGroup, queue).ifPresent(batch -> call(batch, "setLastConsumeTimestamp", nowWallMs));
+    }
+
+    /**
+     * If the batch was last changed in the future, its messages stay invisible for as long from now as they had to from then. The pop time
+     * stays, because the acknowledgements name it.
+     */
+    @SuppressWarnings("unchecked") // The generic type of a reflective call.
+    public void followClock(String topicAtGroup, int queue, long nowWallMs) {
+        batch(topicAtGroup, queue).ifPresent(batch -> {
+            long changedMs = (Long) call(batch, "getLastConsumeTimestamp");
+            if (changedMs <= nowWallMs || !(read(offsets, batch) instanceof List<?> popped)) {
+                return;
+            }
+            long visibleMs = (Long) call(batch, "getPopTime")
+                    + (call(batch, "getInvisibleTime") instanceof Long invisibleMs ? invisibleMs : 0);
+            Map<Long, Long> times = new HashMap<>();
+            if (call(batch, "getOffsetNextVisibleTime") instanceof Map<?, ?> changed) {
+                times.putAll((Map<Long, Long>) changed);
+            }
+            for (int index = 0; index < popped.size(); index++) {
+                times.putIfAbsent((Long) call(batch, "getQueueOffset", index), visibleMs);
+            }
+            // An earlier time had passed by then, or was written by a correct clock.
+            times.replaceAll((offset, timeMs) -> timeMs >= changedMs ? timeMs - changedMs + nowWallMs : timeMs);
+            call(batch, "setOffsetNextVisibleTime", times);
+            call(batch, "setLastConsumeTimestamp", nowWallMs);
+        });
+    }
+
     /** In the format of RocketMQ's file, which all releases read. */
     public Optional<String> encode(String topicAtGroup, int queue) {
         return batch(topicAtGroup, queue).map(batch -> RemotingSerializable.toJson(batch, false));
@@ -89,9 +137,13 @@ public final class FifoBatches {
         return (Map<String, Map<Integer, Object>>) read(table, manager);
     }
 
-    private static Object read(Method getter, Object target) {
+    private Object call(Object batch, String method, Object... arguments) {
+        return read(Objects.requireNonNull(timeMethods.get(method)), batch, arguments);
+    }
+
+    private static Object read(Method getter, Object target, Object... arguments) {
         try {
-            return getter.invoke(target);
+            return getter.invoke(target, arguments);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(getter + " failed", e);
         }

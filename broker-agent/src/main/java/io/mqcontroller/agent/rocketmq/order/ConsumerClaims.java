@@ -105,6 +105,11 @@ public final class ConsumerClaims implements ReplicatedState {
         new ArrayDeque<>(tables.keySet()).descendingIterator().forEachRemaining(StandbyTable::follow);
     }
 
+    /** RocketMQ lets claims expire by the time of day. After a clock was set back, they would last until it has caught up. */
+    public void followClock() {
+        tables.keySet().forEach(StandbyTable::followClock);
+    }
+
     /** Wraps RocketMQ's processor for pulls, pops, acknowledgements or claims. */
     public NettyRequestProcessor confirming(RequestKind kind, NettyRequestProcessor local) {
         return new NettyRequestProcessor() {

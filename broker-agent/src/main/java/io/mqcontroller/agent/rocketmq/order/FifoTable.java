@@ -58,6 +58,7 @@ final class FifoTable extends StandbyTable {
     String touch(String topic, String group, int queueId) {
         GroupQueue queue = new GroupQueue(topic, group, queueId);
         touchedMs.put(queue, nowMs.getAsLong());
+        batches.noteChange(queue.topicAtGroup(), queueId, System.currentTimeMillis());
         return queue.key();
     }
 
@@ -113,6 +114,14 @@ final class FifoTable extends StandbyTable {
         if (!touchedMs.isEmpty()) {
             batches.startTimers();
         }
+    }
+
+    @Override
+    void moveFutureTimesBack() {
+        // The clock is read for each batch, because a time that is behind the batch's would count as a step back.
+        touchedMs
+                .keySet()
+                .forEach(queue -> batches.followClock(queue.topicAtGroup(), queue.id(), System.currentTimeMillis()));
     }
 
     @Override

@@ -53,6 +53,15 @@ final class LockAgeTable extends StandbyTable {
     }
 
     @Override
+    void moveFutureTimesBack() {
+        LockInternals.locks(locks).forEach((group, queues) -> queues.keySet().forEach(queue -> {
+            if (LockInternals.ageMs(locks, group, queue).orElse(0L) < -STEP_MS) {
+                LockInternals.setAge(locks, group, queue, 0);
+            }
+        }));
+    }
+
+    @Override
     void clearLive() {
         // The ages vanish with the holders.
     }

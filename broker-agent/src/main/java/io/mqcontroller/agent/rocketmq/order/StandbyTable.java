@@ -42,6 +42,14 @@ abstract class StandbyTable implements Table<String> {
 
     abstract void clearLive();
 
+    void moveFutureTimesBack() {}
+
+    synchronized void followClock() {
+        if (leading) {
+            moveFutureTimesBack();
+        }
+    }
+
     synchronized void lead() {
         standby.forEach((key, value) -> {
             try {

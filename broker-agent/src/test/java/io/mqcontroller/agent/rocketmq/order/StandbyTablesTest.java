@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.FifoBatches;
 import io.mqcontroller.agent.rocketmq.compat.LockInternals;
+import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.tables.Table;
@@ -117,6 +118,50 @@ class StandbyTablesTest {
                         .orElseThrow()
                 >= 20_000);
         assertFalse(master.getRebalanceLockManager().tryLock("g", QUEUE, "next"));
+    }
+
+    @Test
+    void aLockFromAClockThatWasAheadAgesFromNow() {
+        ConsumerTables tables = new ConsumerTables(master);
+        tables.claims.lead();
+        master.getRebalanceLockManager().tryLock("g", QUEUE, "dead");
+        LockInternals.setAge(master.getRebalanceLockManager(), "g", QUEUE, -3_600_000);
+
+        tables.claims.followClock();
+
+        assertTrue(LockInternals.ageMs(master.getRebalanceLockManager(), "g", QUEUE)
+                        .orElseThrow()
+                >= 0);
+        assertFalse(master.getRebalanceLockManager().tryLock("g", QUEUE, "next"));
+    }
+
+    @Test
+    void aBatchFromAClockThatWasAheadBlocksForItsInvisibleTimeOnly() throws Exception {
+        long futureMs = System.currentTimeMillis() + 3_600_000;
+        String batch = "{\"popTime\":%d,\"l\":%d,\"i\":%d,\"o\":[7,1],\"cm\":0%s}";
+        FifoBatches batches = FifoBatches.of(master);
+        batches.put("t@g", 0, batch.formatted(futureMs, futureMs, 1, ""));
+        batches.put("t@g", 1, batch.formatted(futureMs, futureMs, 600_000, ""));
+        // Only its invisible time was changed under the wrong clock.
+        batches.put("t@g", 2, batch.formatted(5, futureMs, 1, ",\"ot\":{8:" + (futureMs + 1) + "}"));
+        FifoTable table = fifo(master);
+        table.lead();
+        assertTrue(isBlocked(0) && isBlocked(1) && isBlocked(2));
+
+        table.followClock();
+
+        StoreReplica.within("the short batches are visible").until(() -> !isBlocked(0) && !isBlocked(2));
+        assertTrue(isBlocked(1));
+        assertTrue(batches.encode("t@g", 1).orElseThrow().contains("\"popTime\":" + futureMs), "receipts stay valid");
+    }
+
+    /** The manager has another type from 5.4 on. */
+    private boolean isBlocked(int queue) throws ReflectiveOperationException {
+        Object manager =
+                BrokerController.class.getMethod("getConsumerOrderInfoManager").invoke(master);
+        return (Boolean) manager.getClass()
+                .getMethod("checkBlock", String.class, String.class, String.class, int.class, long.class)
+                .invoke(manager, "attempt", "t", "g", queue, 1L);
     }
 
     private static final class ConsumerTables {

@@ -88,6 +88,10 @@ public final class ReferenceApplication implements AutoCloseable {
         return sends.get();
     }
 
+    public List<Delivery> deliveries() {
+        return deliveries.get();
+    }
+
     /** Adds request-reply to the other kinds of message, and waits for the first replies. */
     public void startRequests() {
         instruct("start-requests");
@@ -177,14 +181,10 @@ public final class ReferenceApplication implements AutoCloseable {
 
     /** Stops sending, and fails unless every acknowledged message reaches each of its consumer groups. */
     public void awaitAllDelivered() {
-        awaitAllDeliveredExcept(receipt -> false);
-    }
-
-    public void awaitAllDeliveredExcept(Predicate<Receipt> excused) {
         stopSending();
         await(
                 "every acknowledged message is delivered",
-                () -> outstanding().stream().filter(excused.negate()).limit(20).toList(),
+                () -> outstanding().stream().limit(20).toList(),
                 List::isEmpty);
     }
 

@@ -40,7 +40,7 @@ public enum MessageKind {
     }
 
     /** The delay that the producer requests. */
-    long delayMs() {
+    public long delayMs() {
         return this == DELAYED || this == TIMED ? 5_000 : 0;
     }
 }

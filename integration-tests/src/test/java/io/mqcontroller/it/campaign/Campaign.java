@@ -43,6 +43,7 @@ final class Campaign {
     private final List<String> story = new ArrayList<>();
     private final List<Incident> struck = new ArrayList<>();
     private final List<GroupOutcome> groups = new ArrayList<>();
+    private Optional<HealthWatch> health = Optional.empty();
     private long wholeAfterMs = -1;
 
     private Campaign(Plan plan, CampaignCluster cluster, Clients clients) {
@@ -61,6 +62,8 @@ final class Campaign {
             } catch (RuntimeException | AssertionError brokenOff) {
                 // As an outcome, so that its evidence is kept and the next seed is run.
                 campaign.violations.add("the run broke off: " + brokenOff);
+            } finally {
+                campaign.health.ifPresent(HealthWatch::close);
             }
             Outcome outcome = new Outcome(
                     plan, campaign.story, campaign.struck, campaign.wholeAfterMs, campaign.groups, campaign.violations);
@@ -80,8 +83,10 @@ final class Campaign {
             return;
         }
         phase("works");
+        health = watchHealth();
         long beginMs = System.currentTimeMillis();
-        Incidents incidents = strike();
+        Incidents incidents = Incidents.run(cluster, plan.incidents());
+        health.ifPresent(this::checkOutagesWereReported);
         story.addAll(incidents.story());
         struck.addAll(incidents.struck());
         violations.addAll(incidents.notUndone());
@@ -112,23 +117,24 @@ final class Campaign {
     }
 
     /** Only the current agent counts sends, and the reference application uses only groups that have it. */
-    private Incidents strike() throws InterruptedException {
+    private Optional<HealthWatch> watchHealth() {
         if (clients.application().isEmpty() || !cluster.controllers().kind().isOurs()) {
-            return Incidents.run(cluster, plan.incidents());
+            return Optional.empty();
         }
-        try (HealthWatch health = new HealthWatch(
+        HealthWatch watch = new HealthWatch(
                 () -> cluster.mqctl("group", "list", "-o", "json").output(),
-                plan.names(GroupPlan::losesNothing)::contains)) {
-            // A watch that never sees "ok" could find no violation.
-            check(
-                    "healthy groups are ok",
-                    () -> cluster.groups().get(0).await("the state is ok", 60, health::wasEverOk, ok -> ok));
-            Incidents incidents = Incidents.run(cluster, plan.incidents());
-            health.unreportedOutage(clients.application().orElseThrow().sends())
-                    .ifPresent(fromMs -> violations.add(
-                            "the application's groups were ok while most sends failed for 10 s from " + fromMs));
-            return incidents;
-        }
+                plan.names(GroupPlan::losesNothing)::contains);
+        // A watch that never sees "ok" could find no violation.
+        check(
+                "healthy groups are ok",
+                () -> cluster.groups().get(0).await("the state is ok", 60, watch::wasEverOk, ok -> ok));
+        return Optional.of(watch);
+    }
+
+    private void checkOutagesWereReported(HealthWatch watch) {
+        watch.unreportedOutage(clients.application().orElseThrow().sends())
+                .ifPresent(fromMs -> violations.add(
+                        "the application's groups were ok while most sends failed for 10 s from " + fromMs));
     }
 
     private void phase(String now) {
@@ -231,10 +237,11 @@ final class Campaign {
 
     /** Overlapping faults may fail sends, repeat messages and outlast a queue's lock, so those are only reported. */
     private void checkApplication(ReferenceApplication application, EventWindow window) {
-        boolean clocksJumped = plan.strikes(IncidentKind.Lane.CLOCKS);
-        check(
-                "the reference application receives every kind of message",
-                () -> application.awaitAllDeliveredExcept(receipt -> clocksJumped && receipt.dependsOnBrokerClock()));
+        check("the reference application receives every kind of message", application::awaitAllDelivered);
+        DeliveryTimes times = new DeliveryTimes(application.sends(), application.deliveries());
+        times.early(cluster.wrongClocks()).ifPresent(early -> violations.add("a delivery was early: " + early));
+        health.flatMap(watch -> times.overdueUnreported(watch.samples()))
+                .ifPresent(late -> violations.add("the groups were ok while a delivery was a minute overdue: " + late));
         DeliveryChecker checker = application.checker();
         System.out.println(
                 "CAMPAIGN the reference application saw:\n" + EventTable.of(checker.reports(List.of(window))));

@@ -3,6 +3,7 @@ package io.mqcontroller.it.campaign;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.broker.Broker;
 import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.campaign.DeliveryTimes.WrongClock;
 import io.mqcontroller.it.campaign.GroupPlan.ReplicaPlan;
 import io.mqcontroller.it.campaign.IncidentKind.Lane;
 import io.mqcontroller.it.cluster.TestCluster;
@@ -12,7 +13,9 @@ import io.mqcontroller.it.controller.GroupView;
 import io.mqcontroller.it.fault.Disks;
 import io.mqcontroller.it.fault.Network;
 import io.mqcontroller.it.fault.WallClocks;
+import io.mqcontroller.it.operator.AdminTool;
 import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Checkout;
 import io.mqcontroller.it.process.Host;
 import io.mqcontroller.it.process.Placement;
 import io.mqcontroller.it.process.Product;
@@ -23,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The processes of one run, each on a host and a disk of its own, and the words in which incidents speak of them. */
 final class CampaignCluster implements AutoCloseable {
@@ -33,6 +38,7 @@ final class CampaignCluster implements AutoCloseable {
     private final Network network = Network.open();
     private final Disks disks = new Disks();
     private final WallClocks clocks = new WallClocks();
+    private final List<WrongClock> wrongClocks = new CopyOnWriteArrayList<>();
     private final Plan plan;
     private final Placement placement;
     private final List<TestCluster> groups = new ArrayList<>();
@@ -80,7 +86,9 @@ final class CampaignCluster implements AutoCloseable {
     }
 
     private TestCluster prepare(GroupPlan group) {
-        TestCluster.Builder builder = ShortTimers.brokers(TestCluster.of(group.name()))
+        TestCluster.Builder builder = TestCluster.of(group.name())
+                .brokerKey("timerWheelEnable", "true")
+                .brokerKey("defaultMessageRequestMode", "POP")
                 .group(group.name())
                 .brokers(group.replicas().size())
                 .placement(placement)
@@ -93,6 +101,9 @@ final class CampaignCluster implements AutoCloseable {
             builder.brokerKey("timerFlushIntervalMs", "30000");
             // Else messages that must not be lost come here when their own groups have no master.
             builder.brokerKey("autoCreateTopicEnable", "false");
+        }
+        if (!group.defaultIntervals()) {
+            ShortTimers.TRANSACTIONS.forEach(builder::brokerKey);
         }
         if (group.syncFlush()) {
             builder.brokerKey("flushDiskType", "SYNC_FLUSH");
@@ -216,8 +227,45 @@ final class CampaignCluster implements AutoCloseable {
 
     /** Sets the wall clock of a host so far from true time; the result sets it right. */
     Runnable setClock(Host host, Duration offset) {
+        long fromMs = System.currentTimeMillis();
         clocks.set(host, offset);
-        return () -> clocks.set(host, Duration.ZERO);
+        return () -> {
+            clocks.set(host, Duration.ZERO);
+            if (!controllerHosts().contains(host)) {
+                wrongClocks.add(new WrongClock(fromMs, System.currentTimeMillis(), offset));
+            }
+        };
+    }
+
+    /** When the clocks of brokers were wrong. */
+    List<WrongClock> wrongClocks() {
+        return wrongClocks;
+    }
+
+    /**
+     * Changes a key of the running brokers of the first group that the reference application uses, as an operator does. The result sets
+     * RocketMQ's default again, as a restart does.
+     */
+    Runnable setKey(String key, int value, int usual) {
+        int group = IntStream.range(0, groups.size())
+                .filter(number -> plan.groups().get(number).losesNothing() && !beginsWithOldRelease())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no group promises to deliver under it"));
+        // Also a request without a response may take effect.
+        List<Broker> asked = brokers(group).stream().filter(Broker::isRunning).toList();
+        asked.forEach(broker -> tryToSet(broker, key, value));
+        return () -> asked.forEach(broker ->
+                servers.await(key + " is set back", 180, () -> !broker.isRunning() || tryToSet(broker, key, usual)));
+    }
+
+    private boolean tryToSet(Broker broker, String key, int value) {
+        try {
+            return new AdminTool(Checkout.NEWEST_RELEASE, folder(), nameServer())
+                    .run("updateBrokerConfig", "-b", broker.address(), "-k", key, "-v", Integer.toString(value))
+                    .contains("success");
+        } catch (AssertionError | IllegalStateException unreachable) {
+            return false;
+        }
     }
 
     /** Delays the packets of a host; the result ends that. */

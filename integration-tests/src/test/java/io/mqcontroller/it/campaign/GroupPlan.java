@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * @param quickHeartbeats replicas tell each other every 20 ms how far they are: a slave whose connection ended is
  *     back before anybody has missed it
  * @param syncFlush a master has a message on its disk before it acknowledges it
+ * @param defaultIntervals transactions are checked as seldom as RocketMQ does by default
  */
 record GroupPlan(
         String name,
@@ -27,7 +28,8 @@ record GroupPlan(
         boolean wasPair,
         boolean slaveFirst,
         boolean quickHeartbeats,
-        boolean syncFlush) {
+        boolean syncFlush,
+        boolean defaultIntervals) {
     static final String NEWEST = Checkout.NEWEST_RELEASE;
 
     private static final String OLDER = "5.3.3";
@@ -68,6 +70,7 @@ record GroupPlan(
         // Drawn last: what earlier seeds mean stays as it was.
         boolean quickHeartbeats = random.nextInt(8) == 0;
         boolean syncFlush = allAck && random.nextInt(4) == 0;
+        boolean defaultIntervals = random.nextInt(3) == 0;
         // The slave of an old pair can't copy from a master without an agent.
         boolean agentsOnly = drawn.stream().allMatch(ReplicaPlan::agent);
         boolean newest = drawn.stream().allMatch(replica -> replica.release().equals(NEWEST));
@@ -80,12 +83,14 @@ record GroupPlan(
                 wasPair && agentsOnly,
                 slaveFirst && agentsOnly,
                 quickHeartbeats,
-                syncFlush);
+                syncFlush,
+                defaultIntervals);
     }
 
     /** The same brokers, new, without tiered storage and quick heartbeats. */
     GroupPlan ordinary() {
-        return new GroupPlan(name, replicas, allAck, outOfSyncMs, false, false, false, false, syncFlush);
+        return new GroupPlan(
+                name, replicas, allAck, outOfSyncMs, false, false, false, false, syncFlush, defaultIntervals);
     }
 
     /** Only then two never acknowledge at the same time. */
@@ -109,7 +114,7 @@ record GroupPlan(
         return name + " (" + (allAck ? "all-ack" : "default rule") + ", out of sync after " + outOfSyncMs + " ms"
                 + (tiered ? ", tiered" : "") + (wasPair ? ", was a plain pair" : "")
                 + (slaveFirst ? " (slave first)" : "") + (quickHeartbeats ? ", quick heartbeats" : "")
-                + (syncFlush ? ", SYNC_FLUSH" : "") + "): "
+                + (syncFlush ? ", SYNC_FLUSH" : "") + (defaultIntervals ? ", default intervals" : "") + "): "
                 + replicas.stream().map(ReplicaPlan::toString).collect(Collectors.joining(", "));
     }
 }

@@ -89,6 +89,10 @@ final class HealthWatch implements AutoCloseable {
                         > 0);
     }
 
+    List<Sample> samples() {
+        return List.copyOf(samples);
+    }
+
     boolean wasEverOk() {
         return samples.stream().anyMatch(Sample::ok);
     }

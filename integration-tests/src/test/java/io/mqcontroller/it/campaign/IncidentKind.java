@@ -250,7 +250,11 @@ enum IncidentKind {
     }),
     SLAVE_DELAYED(Lane.DELAYS, (cluster, incident) -> {
         return cluster.delay(cluster.slave(incident.group()).host());
-    });
+    }),
+    /** Below the size of most pending messages, and of a pop's checkpoint. */
+    SIZE_LIMIT_LOWERED(Lane.LIMITS, (cluster, incident) -> cluster.setKey("maxMessageSize", 10, 4 << 20)),
+    /** Below a pop's invisible time. */
+    DELAY_LIMIT_LOWERED(Lane.LIMITS, (cluster, incident) -> cluster.setKey("timerMaxDelaySec", 1, 3 * 24 * 3_600));
 
     /** Parts of a cluster to which one thing is done at a time. */
     enum Lane {
@@ -258,7 +262,8 @@ enum IncidentKind {
         NETWORK,
         BROKERS,
         CLOCKS,
-        DELAYS
+        DELAYS,
+        LIMITS
     }
 
     /** How it strikes; the result undoes it. */

@@ -56,7 +56,7 @@ record Plan(long seed, int controllers, boolean closed, List<GroupPlan> groups, 
                     .forEach(incidents::add);
         }
         // Each in a third of the runs, for they slow everything down, and some faults need a quick cluster to show.
-        for (Lane lane : List.of(Lane.CLOCKS, Lane.DELAYS)) {
+        for (Lane lane : List.of(Lane.CLOCKS, Lane.DELAYS, Lane.LIMITS)) {
             SplittableRandom ofLane = random.split();
             if (ofLane.nextInt(3) == 1) {
                 incidents.addAll(lane(kind -> kind.lane() == lane, scope, groups.size(), ofLane));

@@ -7,7 +7,6 @@ import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.controller.ControllerNode;
 import io.mqcontroller.it.delivery.MessageKind;
-import io.mqcontroller.it.delivery.Receipt;
 import io.mqcontroller.it.fault.DelayLine;
 import io.mqcontroller.it.fault.Failover;
 import io.mqcontroller.it.fault.Fault;
@@ -62,7 +61,7 @@ class ClocksAndDelaysIT {
     }
 
     @Test
-    void timedMessagesAreDeliveredAfterAMasterWhoseClockWasAhead() {
+    void everyMessageIsDeliveredAfterAMasterWhoseClockWasAhead() {
         try (Network network = Network.open();
                 WallClocks clocks = new WallClocks();
                 TestCluster cluster = ShortTimers.brokers(builder)
@@ -76,7 +75,7 @@ class ClocksAndDelaysIT {
             AgentFailover.killMaster(cluster);
 
             later.awaitAcknowledged(MessageKind.TIMED, 10);
-            later.awaitAllDeliveredExcept(Receipt::dependsOnBrokerClock);
+            later.awaitAllDelivered();
         }
     }
 

@@ -24,6 +24,7 @@ import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.AgentBroker2Client;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.GroupMembers;
+import io.mqcontroller.agent.rocketmq.forwarding.JoinHook;
 import io.mqcontroller.agent.rocketmq.forwarding.PinnedConnections;
 import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
@@ -391,7 +392,8 @@ final class AgentAssembly {
                         new SentBackHook(writes),
                         new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
                         new MinimumHook(writes, replication::commitRule),
-                        admission.bornHosts()));
+                        admission.bornHosts(),
+                        new JoinHook(store, broker.getBrokerConfig())));
     }
 
     /** Needs RocketMQ's own processors to be registered. */

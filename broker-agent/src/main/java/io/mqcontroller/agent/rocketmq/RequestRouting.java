@@ -14,6 +14,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.mqcontroller.agent.rocketmq.forwarding.EarlyReplies;
 import io.mqcontroller.agent.rocketmq.forwarding.RepeatedChanges;
+import io.mqcontroller.agent.rocketmq.forwarding.RepeatedSend;
 import io.mqcontroller.agent.rocketmq.forwarding.ReplyChannels;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestAdmission;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
@@ -133,6 +134,10 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             }
         }
         admit(admission, RequestKind.ADMIN, List.of(AgentRequest.RESEND_STORE.code()));
+        for (RemotingServer port : ports()) {
+            Pair<NettyRequestProcessor, ExecutorService> sends = port.getProcessorPair(RequestCode.SEND_MESSAGE_V2);
+            port.registerProcessor(RepeatedSend.CODE, sends.getObject1(), sends.getObject2());
+        }
     }
 
     private void admit(RequestAdmission admission, RequestKind kind, List<Integer> codes) {

@@ -242,15 +242,15 @@ public final class LogRecord {
         return systemFlag & ~(BORN_HOST_V6 | STORE_HOST_V6);
     }
 
-    ByteBuffer body() {
+    public ByteBuffer body() {
         return body.asReadOnlyBuffer();
     }
 
-    long queueOffset() {
+    public long queueOffset() {
         return queueOffset;
     }
 
-    long storedWallMs() {
+    public long storedWallMs() {
         return storedWallMs;
     }
 

@@ -113,8 +113,10 @@ class AgentReplicationIT extends ClusterScenario {
         try (RemotingClient client = new RemotingClient(master.address())) {
             for (Map.Entry<String, Integer> write : codes.entrySet()) {
                 assertEquals(
-                        "in-sync replicas not enough: 1 of minInSyncReplicas=2; nothing was stored",
-                        client.call(write.getValue(), Map.of(), "", 30_000).remark(),
+                        "in-sync replicas not enough: 1 of minInSyncReplicas=2",
+                        client.call(write.getValue(), Map.of(), "", 30_000)
+                                .remark()
+                                .split(";", -1)[0],
                         write.getKey());
             }
         }

@@ -189,6 +189,14 @@ public final class AdmissionQueue<R extends ClientRequest> {
         }
     }
 
+    /** The client of a request that is being served has gone. */
+    public void onAbandoned(R request) {
+        Entry entry = unfinished.get(request);
+        if (entry != null && entry.state == Verdict.SERVE) {
+            remove(entry, false);
+        }
+    }
+
     public List<Decision<R>> takeDecisions() {
         List<Decision<R>> taken = List.copyOf(decisions);
         decisions.clear();

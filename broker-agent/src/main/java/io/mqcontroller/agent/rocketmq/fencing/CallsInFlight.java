@@ -10,12 +10,14 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +32,25 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
     private static final int MAX_LATE = 10_000;
 
     /** By request id. RocketMQ's clients never repeat one, but its server tolerates that. */
-    private final Map<Integer, Queue<Consumer<RemotingCommand>>> calls = new HashMap<>();
+    private final Map<Integer, Queue<Listener>> calls = new HashMap<>();
 
     private final Set<Integer> expectingSecondResponse = new LinkedHashSet<>();
     private volatile ChannelFuture lastWrite;
+
+    /** Follows one request. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Runs on the responding thread, before the response is written. */
+        void onResponse(RemotingCommand response);
+
+        /** Whether the listener takes this response, which is no success, and writes it again later. */
+        default boolean defers(RemotingCommand response) {
+            return false;
+        }
+
+        /** The connection has closed before the response. */
+        default void onClose() {}
+    }
 
     private CallsInFlight(Channel channel) {
         lastWrite = channel.newSucceededFuture();
@@ -47,6 +64,8 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
                     CallsInFlight calls = new CallsInFlight(channel);
                     channel.pipeline().addLast(ImmediateEventExecutor.INSTANCE, NAME, calls);
                     channel.attr(KEY).set(calls);
+                    channel.closeFuture()
+                            .addListener(closed -> calls.listeners().forEach(Listener::onClose));
                 }
             }
         }
@@ -83,10 +102,13 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
         return calls.isEmpty() && lastWrite.isDone();
     }
 
-    /** @param onResponse runs on the responding thread, before the response is written */
-    public synchronized void add(RemotingCommand request, Consumer<RemotingCommand> onResponse) {
+    private synchronized List<Listener> listeners() {
+        return calls.values().stream().flatMap(Queue::stream).toList();
+    }
+
+    public synchronized void add(RemotingCommand request, Listener listener) {
         expectingSecondResponse.remove(request.getOpaque());
-        calls.computeIfAbsent(request.getOpaque(), id -> new ArrayDeque<>(1)).add(onResponse);
+        calls.computeIfAbsent(request.getOpaque(), id -> new ArrayDeque<>(1)).add(listener);
     }
 
     /** To be called before a response to a request whose processor may respond too. */
@@ -100,9 +122,16 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         if (message instanceof RemotingCommand response && response.isResponseType()) {
-            Consumer<RemotingCommand> call = take(response.getOpaque(), promise);
+            if (response.getCode() != ResponseCode.SUCCESS
+                    && peek(response.getOpaque())
+                            .filter(call -> call.defers(response))
+                            .isPresent()) {
+                promise.trySuccess();
+                return;
+            }
+            Listener call = take(response.getOpaque(), promise);
             if (call != null) {
-                call.accept(response);
+                call.onResponse(response);
             } else if (isSecond(response.getOpaque())) {
                 promise.trySuccess();
                 return;
@@ -115,8 +144,12 @@ public final class CallsInFlight extends ChannelOutboundHandlerAdapter {
     @Override
     public void flush(ChannelHandlerContext ctx) {}
 
-    private synchronized @Nullable Consumer<RemotingCommand> take(int id, ChannelFuture write) {
-        Queue<Consumer<RemotingCommand>> waiting = calls.get(id);
+    private synchronized Optional<Listener> peek(int id) {
+        return Optional.ofNullable(calls.get(id)).map(Queue::peek);
+    }
+
+    private synchronized @Nullable Listener take(int id, ChannelFuture write) {
+        Queue<Listener> waiting = calls.get(id);
         if (waiting == null) {
             return null;
         }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.fencing;
 import io.mqcontroller.agent.core.CommitRule;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.common.AbortProcessException;
@@ -15,11 +16,18 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 public final class WriteAnswers {
     /** Begins with RocketMQ's own words. Other agents recognize it, so it must not change. */
     private static final String OVERLOADED =
-            "broker busy: the request cannot be served before its client gives up; nothing was stored";
+            "broker busy: the request cannot be served before its client gives up; " + WriteAnswers.NOTHING_STORED;
 
     /** Other agents recognize this too. */
     private static final String TIMED_OUT =
             "the request may or may not be stored: the master and its in-sync replicas did not finish it in time";
+
+    private static final String UNKNOWN = "the message may or may not be stored: ";
+
+    /** Other agents recognize this too. */
+    private static final String OVERTAKEN = "this broker stopped being master during the write";
+
+    private static final String NOTHING_STORED = "nothing was stored";
 
     private WriteAnswers() {}
 
@@ -36,8 +44,8 @@ public final class WriteAnswers {
         return answer(
                 request,
                 ResponseCode.SERVICE_NOT_AVAILABLE,
-                "in-sync replicas not enough: " + rule.recorded() + " of minInSyncReplicas=" + rule.minimum()
-                        + "; nothing was stored");
+                "in-sync replicas not enough: " + rule.recorded() + " of minInSyncReplicas=" + rule.minimum() + "; "
+                        + NOTHING_STORED);
     }
 
     public static RemotingCommand overloaded(RemotingCommand request) {
@@ -81,7 +89,7 @@ public final class WriteAnswers {
 
     /** An error that promises nothing, in place of an answer that this broker may not give any more. */
     static RemotingCommand overtaken(RemotingCommand requestOrAnswer) {
-        RemotingCommand answer = unknown(requestOrAnswer, "this broker stopped being master during the write");
+        RemotingCommand answer = unknown(requestOrAnswer, OVERTAKEN);
         answer.setSerializeTypeCurrentRPC(requestOrAnswer.getSerializeTypeCurrentRPC());
         answer.markResponseType();
         return answer;
@@ -89,7 +97,32 @@ public final class WriteAnswers {
 
     /** The answer to a write whose message may be stored or not. */
     public static RemotingCommand unknown(RemotingCommand request, String why) {
-        return answer(request, ResponseCode.SYSTEM_ERROR, "the message may or may not be stored: " + why);
+        return answer(request, ResponseCode.SYSTEM_ERROR, UNKNOWN + why);
+    }
+
+    public static boolean isOvertaken(RemotingCommand response) {
+        return (UNKNOWN + OVERTAKEN).equals(response.getRemark());
+    }
+
+    /**
+     * Words a failure for a producer. Its application sees only the last error, and an earlier attempt may be stored at another broker.
+     *
+     * @param lost whether a master may have stored this very request
+     */
+    public static void admitEarlierAttempts(RemotingCommand failure, boolean lost) {
+        String remark = Objects.requireNonNullElse(failure.getRemark(), "");
+        if (lost && !promises(failure.getCode()) && !isTimeout(failure)) {
+            failure.setCode(ResponseCode.SYSTEM_ERROR);
+            failure.setRemark(UNKNOWN + "its master did not respond, and its repetition failed: "
+                    + remark.replace("; " + NOTHING_STORED, ""));
+        } else if (remark.endsWith(NOTHING_STORED)) {
+            failure.setRemark(remark.replace(NOTHING_STORED, "this attempt is not stored, but an earlier one may be"));
+        }
+    }
+
+    /** Whether it is a status that reports a message as stored, but not as synced or replicated. */
+    public static boolean isUnconfirmed(RemotingCommand response) {
+        return unconfirmedStatus(response.getCode()).isPresent();
     }
 
     /** The response to a request that has begun, shortly before its client would give up. */

@@ -29,6 +29,7 @@ final class Call implements ClientRequest {
     private final Type type;
     private final Deadline deadline;
     private final long bytes;
+    private final SendAttempts attempts;
     private volatile boolean answered;
     private final AtomicBoolean counted = new AtomicBoolean();
 
@@ -41,7 +42,7 @@ final class Call implements ClientRequest {
         /** Includes the client's host, so that no client can use up the time of another. */
         Optional<String> messageId() {
             String client = RemotingHelper.parseChannelRemoteAddr(channel);
-            String properties = RequestKind.field(request, "i") + RequestKind.field(request, "properties");
+            String properties = SendField.PROPERTIES.in(request);
             return Optional.ofNullable(
                             MessageDecoder.string2messageProperties(properties).get("UNIQ_KEY"))
                     .filter(id -> id.length() <= MAX_MESSAGE_ID_LENGTH)
@@ -63,6 +64,7 @@ final class Call implements ClientRequest {
         this.type = type;
         this.deadline = deadline;
         bytes = sizeOf(arrival.request());
+        attempts = new SendAttempts(arrival.request());
     }
 
     private static long sizeOf(RemotingCommand request) {
@@ -87,6 +89,10 @@ final class Call implements ClientRequest {
 
     Deadline deadline() {
         return deadline;
+    }
+
+    SendAttempts attempts() {
+        return attempts;
     }
 
     RemotingCommand request() {

@@ -70,7 +70,7 @@ public final class ClientForwarding {
         this.forwarder = forwarder;
         masters = new MasterLookup(broker, hasPermit, () -> stopping);
 
-        admission = new RequestAdmission(broker.admissionSettings(), this, broker::commitRule, nowMs);
+        admission = new RequestAdmission(broker, this, nowMs);
         relay = new Relay(forwarder, masters, broker::logTip, admission, nowMs);
         sessions = new ClientSessions(relay, admission::unfinishedSends);
     }

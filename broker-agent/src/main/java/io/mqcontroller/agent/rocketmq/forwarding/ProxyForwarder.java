@@ -77,7 +77,7 @@ public final class ProxyForwarder implements Forwarder {
     /** The time that the forwarder has left for this request; unlimited if it names none. */
     static long remainingMs(RemotingCommand request) {
         Matcher remaining = REMAINING.matcher(Objects.requireNonNullElse(request.getRemark(), ""));
-        return remaining.matches() ? Long.parseLong(remaining.group(1)) : Long.MAX_VALUE;
+        return remaining.lookingAt() ? Long.parseLong(remaining.group(1)) : Long.MAX_VALUE;
     }
 
     static boolean isForwarded(RemotingCommand request) {
@@ -92,7 +92,8 @@ public final class ProxyForwarder implements Forwarder {
         RemotingCommand copy = copyOf(request);
         long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs - RETURN_MS);
         // Stamped when it is written, because the connection may still have to open.
-        Runnable stamp = () -> copy.setRemark(REMAINING_PREFIX + Math.max(0, -Clock.msSince(dueNanos)));
+        Runnable stamp = () ->
+                copy.setRemark(REMAINING_PREFIX + Math.max(0, -Clock.msSince(dueNanos)) + RepeatedSend.markOf(request));
         boolean oneWay = request.isOnewayRPC();
         withUpstream(
                 ctx.channel(),

@@ -50,9 +50,6 @@ final class Relay {
     /** Longer than a master holds a poll of a default client or proxy. */
     private static final long POLL_TIMEOUT_MS = 60_000;
 
-    /** A killed master has a successor by then. The client needs the rest of its time for a retry. */
-    private static final long NEXT_EPOCH_MS = 1_500;
-
     private static final long RETRY_MS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -70,6 +67,8 @@ final class Relay {
     private final Queue<Entry> queue = new PriorityQueue<>(Comparator.comparingLong(Entry::number));
     /** With the master that each was sent to. */
     private final Map<Entry, String> inFlight = new ConcurrentHashMap<>();
+
+    private final IdenticalSends identicalSends = new IdenticalSends();
 
     private boolean paused;
     private volatile boolean closed;
@@ -115,24 +114,32 @@ final class Relay {
         return entry.result();
     }
 
-    /** The response to a write; empty if no master has stored anything of it. May wait for the name service. */
+    /** The response to a write; empty if it may be forwarded again, or served here. May wait for the name service. */
     CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write) {
         String master =
                 masters.current().filter(known -> !masters.isThisBroker(known)).orElse(null);
         if (master == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        Optional<LogTip> before = write.arrival().kind() == RequestKind.SEND ? log.get() : Optional.empty();
+        Optional<LogTip> before = write.arrival().isProducersSend() ? log.get() : Optional.empty();
+        if (before.isPresent()) {
+            write.attempts().onForwarding(identicalSends);
+        }
+        RemotingCommand request = write.attempts()
+                .lostAfter()
+                .map(tip -> RepeatedSend.of(write.request(), tip))
+                .orElse(write.request());
         return forwarder
-                .forward(client, write.request(), master, write.deadlineMs() - nowMs.getAsLong())
+                .forward(client, request, master, write.deadlineMs() - nowMs.getAsLong())
                 .handle((response, failure) -> failure == null
-                        ? CompletableFuture.completedFuture(onResponse(write, master, response))
-                        : onFailure(write, master, before, failure))
-                .thenCompose(outcome -> outcome);
+                        ? onResponse(write, master, before, response)
+                        : onFailure(write, master, before, failure));
     }
 
-    private Optional<RemotingCommand> onResponse(Call write, String master, RemotingCommand response) {
-        if (!WriteAnswers.invitesRetry(response)) {
+    private Optional<RemotingCommand> onResponse(
+            Call write, String master, Optional<LogTip> before, RemotingCommand response) {
+        if (!WriteAnswers.invitesRetry(response)
+                && !(WriteAnswers.isOvertaken(response) && maybeRepeat(write, before))) {
             return Optional.of(relayed(response, master));
         } else if (write.isAbandoned()) {
             return Optional.of(WriteAnswers.timedOut(write.request()));
@@ -141,53 +148,31 @@ final class Relay {
         return Optional.empty();
     }
 
-    private CompletableFuture<Optional<RemotingCommand>> onFailure(
-            Call write, String master, Optional<LogTip> before, Throwable failure) {
+    private Optional<RemotingCommand> onFailure(Call write, String master, Optional<LogTip> before, Throwable failure) {
         RemotingCommand request = write.request();
         // RocketMQ does not respond to a producer that reports its transaction as undecided.
         if (write.isAbandoned() || (request.isOnewayRPC() && failure instanceof TimeoutException)) {
-            return CompletableFuture.completedFuture(Optional.of(WriteAnswers.timedOut(request)));
+            return Optional.of(WriteAnswers.timedOut(request));
         }
         masters.doubt();
-        if (failure instanceof Forwarder.NotSentException) {
-            return CompletableFuture.completedFuture(Optional.empty());
+        if (failure instanceof Forwarder.NotSentException
+                || (!(failure instanceof TimeoutException) && maybeRepeat(write, before))) {
+            return Optional.empty();
         }
-        CompletableFuture<Boolean> notStored = new CompletableFuture<>();
-        if (before.isPresent() && before.equals(log.get())) {
-            awaitNextEpoch(
-                    before.get(),
+        if (failureLog.admits()) {
+            LOG.warn(
+                    "agent: a message could not be forwarded to {}, and more may follow: {}",
                     master,
-                    Math.min(write.deadlineMs() - FALLBACK_MS, nowMs.getAsLong() + NEXT_EPOCH_MS),
-                    notStored);
-        } else {
-            notStored.complete(false);
+                    failure.toString());
         }
-        return notStored.thenApply(proven -> {
-            if (proven) {
-                return Optional.empty();
-            }
-            if (failureLog.admits()) {
-                LOG.warn(
-                        "agent: a message could not be forwarded to {}, and more may follow: {}",
-                        master,
-                        failure.toString());
-            }
-            return Optional.of(WriteAnswers.unknown(request, "the new master did not respond: " + failure));
-        });
+        return Optional.of(WriteAnswers.unknown(request, "the new master did not respond: " + failure));
     }
 
-    /**
-     * Finds out whether a send that got no response can be repeated without a duplicate. A killed master's sockets accept sends for as
-     * long as the kernel needs to unmap its store, and an asynchronous producer does not retry after an error.
-     */
-    private void awaitNextEpoch(LogTip before, String master, long untilMs, CompletableFuture<Boolean> notStored) {
-        LogTip now = log.get().orElse(before);
-        if (now.equals(before) && nowMs.getAsLong() < untilMs && !closed) {
-            thread.schedule(() -> awaitNextEpoch(before, master, untilMs, notStored), RETRY_MS, TimeUnit.MILLISECONDS);
-        } else {
-            notStored.complete(now.closes(before)
-                    && masters.current().filter(next -> !next.equals(master)).isPresent());
-        }
+    /** An asynchronous producer does not retry after an error, so the next master gets the send, and looks for its copy. */
+    private static boolean maybeRepeat(Call write, Optional<LogTip> before) {
+        return before.isPresent()
+                && write.arrival().messageId().isPresent()
+                && write.attempts().onLost(before.get());
     }
 
     boolean isIdle() {

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.core.admission.AdmissionQueue.Decision;
 import io.mqcontroller.agent.core.admission.Availability;
@@ -25,11 +24,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.SendMessageResponseHeader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +48,11 @@ public final class RequestAdmission {
 
     private final AdmissionSettings settings;
     private final ClientForwarding forwarding;
-    private final Supplier<CommitRule> rule;
+    private final RoutedBroker broker;
     private final LongSupplier nowMs;
     private final AdmissionQueue<Call> queue;
     private final Deadlines deadlines = new Deadlines();
+    private final FailedAttempts failedAttempts = new FailedAttempts();
     private final SendCounter sends = new SendCounter();
     private final WakeUpBatch wakeUps = new WakeUpBatch();
     private final Semaphore delaySlots = new Semaphore(MAX_DELAYED_REJECTIONS);
@@ -71,11 +71,10 @@ public final class RequestAdmission {
         }
     }
 
-    RequestAdmission(
-            AdmissionSettings settings, ClientForwarding forwarding, Supplier<CommitRule> rule, LongSupplier nowMs) {
-        this.settings = settings;
+    RequestAdmission(RoutedBroker broker, ClientForwarding forwarding, LongSupplier nowMs) {
+        this.broker = broker;
+        settings = broker.admissionSettings();
         this.forwarding = forwarding;
-        this.rule = rule;
         this.nowMs = nowMs;
         queue = new AdmissionQueue<>(settings.limits());
         threadCount = settings.limits().threads() + 1;
@@ -100,6 +99,7 @@ public final class RequestAdmission {
     }
 
     public void onPromotion() {
+        failedAttempts.clear();
         report(queue::onPromotion);
     }
 
@@ -143,11 +143,22 @@ public final class RequestAdmission {
                 .filter(attempt -> attempt.decision.request().request().equals(request));
     }
 
+    /** The request that the calling thread is processing. */
+    static @Nullable Call currentCall() {
+        Attempt attempt = CURRENT.get();
+        return attempt == null ? null : attempt.decision.request();
+    }
+
     void onArrival(Call.Arrival arrival) {
+        Optional<EarlierAttempt> lost = RepeatedSend.restore(arrival.request());
         Call call = new Call(
                 arrival, settings.typeOf(arrival.kind(), arrival.request().getCode()), assignDeadline(arrival));
+        if (arrival.isProducersSend()) {
+            Optional<EarlierAttempt> failed = failedAttempts.take(arrival::messageId, nowMs.getAsLong());
+            lost.or(() -> failed).ifPresent(call.attempts()::follow);
+        }
         if (call.isAnsweredByDeadline()) {
-            CallsInFlight.of(arrival.channel()).add(arrival.request(), response -> onResponse(call, response));
+            CallsInFlight.of(arrival.channel()).add(arrival.request(), new Responses(call));
         }
         report(() -> queue.onArrival(call));
     }
@@ -163,8 +174,78 @@ public final class RequestAdmission {
         return deadlines.ofSend(arrival::messageId, timeoutMs, arrivedMs);
     }
 
+    /** Follows the responses to one request. */
+    private final class Responses implements CallsInFlight.Listener {
+        private final Call call;
+
+        Responses(Call call) {
+            this.call = call;
+        }
+
+        @Override
+        public void onResponse(RemotingCommand response) {
+            RequestAdmission.this.onResponse(call, response);
+        }
+
+        @Override
+        public boolean defers(RemotingCommand response) {
+            // Without asyncSendEnable, RocketMQ writes each response twice.
+            return WriteAnswers.isUnconfirmed(response)
+                    && (call.attempts().isConfirming() || maybeAwaitConfirmation(call, response));
+        }
+
+        @Override
+        public void onClose() {
+            if (call.attempts().isServedHere()) {
+                call.countIn(sends, SendOutcome.ABANDONED, null);
+                rememberForRetry(call, true);
+                report(() -> queue.onAbandoned(call));
+            }
+        }
+    }
+
+    /** The response keeps its ticket, so the permit is checked when it is finally written. */
+    private boolean maybeAwaitConfirmation(Call call, RemotingCommand response) {
+        SendAttempts attempts = call.attempts();
+        boolean waits = attempts.joinedEnd().isPresent() && !attempts.hasAwaitedConfirmation();
+        if (!waits || !attempts.beginConfirmation(nowMs.getAsLong())) {
+            return false;
+        }
+        broker.confirm(attempts.joinedEnd()).thenAccept(confirmed -> {
+            if (confirmed) {
+                response.setCode(ResponseCode.SUCCESS);
+            }
+            attempts.endConfirmation();
+            call.connection().writeAndFlush(response);
+        });
+        return true;
+    }
+
+    private void rememberForRetry(Call call, boolean mayBeStored) {
+        call.attempts().forRetry(mayBeStored).ifPresent(attempt -> call.arrival()
+                .messageId()
+                .ifPresent(message -> failedAttempts.add(message, attempt, nowMs.getAsLong())));
+    }
+
+    /** A client's retry usually chooses another queue than the attempt that it has joined. */
+    private static void nameQueueOfCopy(Call call, RemotingCommand response) {
+        EarlierAttempt earlier = call.attempts().earlier();
+        if (earlier != null
+                && call.attempts().joinedEnd().isPresent()
+                && earlier.queueId() >= 0
+                && earlier.queueId() != SendField.QUEUE.numberIn(call.request())
+                && response.readCustomHeader() instanceof SendMessageResponseHeader header) {
+            header.setQueueId(earlier.queueId());
+        }
+    }
+
     private void onResponse(Call call, RemotingCommand response) {
         call.markAnswered();
+        nameQueueOfCopy(call, response);
+        if (response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend()) {
+            WriteAnswers.admitEarlierAttempts(
+                    response, call.attempts().lostAfter().isPresent());
+        }
         if (call.arrival().kind() == RequestKind.SEND) {
             SendOutcome outcome = WriteAnswers.isTimeout(response) ? SendOutcome.LATE : SendCounter.outcomeOf(response);
             call.countIn(sends, outcome, response.getRemark());
@@ -172,6 +253,9 @@ public final class RequestAdmission {
             if (outcome != SendOutcome.ACKNOWLEDGED && settings.failsUnconfirmedSends()) {
                 WriteAnswers.failIfUnconfirmed(response);
             }
+        }
+        if (response.getCode() != ResponseCode.SUCCESS && !WriteAnswers.isUnconfirmed(response)) {
+            rememberForRetry(call, WriteAnswers.isTimeout(response) || WriteAnswers.isOvertaken(response));
         }
         boolean failedSend =
                 response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();
@@ -191,6 +275,7 @@ public final class RequestAdmission {
         Optional<Attempt> current = attemptOf(request);
         current.ifPresent(attempt -> {
             attempt.continuesLater = true;
+            attempt.decision.request().attempts().onServing(Optional.empty());
             report(() -> queue.onNotTaken(attempt.decision.request()));
         });
         return current.isPresent();
@@ -242,6 +327,9 @@ public final class RequestAdmission {
             reject(call, WriteAnswers.overloaded(call.request()));
             finish(call);
             return null;
+        }
+        if (call.arrival().isProducersSend()) {
+            call.attempts().onServing(broker.logTip());
         }
         return local.processRequest(ctx, call.request());
     }
@@ -329,7 +417,8 @@ public final class RequestAdmission {
                     reject(call, WriteAnswers.refused(call.request()));
                 }
             }
-            case REJECT_TOO_FEW_REPLICAS -> reject(call, WriteAnswers.tooFewReplicas(call.request(), rule.get()));
+            case REJECT_TOO_FEW_REPLICAS ->
+                reject(call, WriteAnswers.tooFewReplicas(call.request(), broker.commitRule()));
             case REJECT_OVERLOADED -> reject(call, WriteAnswers.overloaded(call.request()));
             case TIME_OUT -> {
                 if (call.isAnsweredByDeadline()) {

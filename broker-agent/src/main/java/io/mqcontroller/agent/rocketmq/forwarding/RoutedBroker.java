@@ -3,6 +3,8 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells the router about the broker's role and the condition of its data. For any thread; only the lookup may block. */
@@ -18,6 +20,13 @@ public interface RoutedBroker {
 
     /** Empty before the log's first epoch. */
     Optional<LogTip> logTip();
+
+    /**
+     * Tells whether the commit log has met the rule for an acknowledgement within RocketMQ's timeouts.
+     *
+     * @param logEnd up to this offset; empty for all that it has now
+     */
+    CompletableFuture<Boolean> confirm(OptionalLong logEnd);
 
     /** Asks for the master; empty unless it is another broker. */
     Optional<String> lookUpMaster();

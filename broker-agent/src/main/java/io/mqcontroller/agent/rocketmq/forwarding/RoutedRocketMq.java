@@ -3,8 +3,11 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
+import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.jspecify.annotations.NullMarked;
@@ -43,7 +46,13 @@ public record RoutedRocketMq(
     @Override
     public Optional<LogTip> logTip() {
         return epoch.get()
-                .map(newest -> new LogTip(newest, broker.getMessageStore().getMaxPhyOffset()));
+                .map(newest ->
+                        new LogTip(newest.epoch(), broker.getMessageStore().getMaxPhyOffset()));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirm(OptionalLong logEnd) {
+        return new Confirmations(StoreInternals.innermost(broker.getMessageStore())).of(logEnd);
     }
 
     @Override

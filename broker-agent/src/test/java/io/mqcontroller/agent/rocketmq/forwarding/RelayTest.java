@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
-import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how a former master holds, forwards and retries sends. */
 @NullMarked
@@ -88,52 +86,81 @@ class RelayTest extends RoutingFixture {
     }
 
     @Test
-    void aSendThatMayBeStoredIsNotRepeated() throws Exception {
+    void aLostSendWithoutAnIdIsNotRepeated() throws Exception {
         follow(true);
+        tip = Optional.of(new LogTip(4, 1_000));
         arrive(send());
         next(forwarded).response().completeExceptionally(new IOException("connection lost"));
         assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
         assertTrue(forwarded.isEmpty());
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, 1000, true", "5, 900, true", "5, 1100, false", "6, 1000, false", "4, 0, false"})
-    void aSendIsRepeatedOnlyIfTheNextEpochBeginsBeforeIt(int epoch, long begin, boolean repeated) throws Exception {
+    @Test
+    void aLostSendIsRepeatedWithTheTipBeforeItsFirstAttempt() throws Exception {
         loseASend();
-        followed = Optional.of(new FollowedMaster("10.0.0.3:10911", true, true));
-        tip = Optional.of(new LogTip(new EpochHistory.Start(epoch, begin), 1_200));
-        if (repeated) {
-            await().until(() -> nowMs.addAndGet(10) > 0 && !forwarded.isEmpty());
-            next(forwarded).respond(ResponseCode.SUCCESS);
-        }
-        assertEquals(
-                repeated ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR,
-                next(responses).getCode());
+        Forwarded second = nextRetry();
+        tip = Optional.of(new LogTip(5, 1_200));
+        second.response()
+                .complete(WriteAnswers.unknown(second.request(), "this broker stopped being master during the write"));
+        Forwarded third = nextRetry();
+        tip = Optional.of(new LogTip(6, 1_400));
+        third.response().completeExceptionally(new IOException("connection lost"));
+        Forwarded fourth = nextRetry();
+
+        assertEquals(19_100, fourth.request().getCode());
+        assertEquals(" _mqcRepeats=310,4,1000", fourth.request().getRemark());
+        fourth.respond(ResponseCode.SUCCESS);
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ResponseCode.REQUEST_CODE_NOT_SUPPORTED, ResponseCode.NO_PERMISSION})
+    void anOlderSuccessorLeavesTheOutcomeUnknown(int rejection) throws Exception {
+        loseASend();
+        nextRetry().respond(rejection);
+
+        assertOutcomeIsUnknown();
         assertTrue(forwarded.isEmpty());
     }
 
     @Test
-    void aMasterThatIsElectedAgainMayStoreALostSend() throws Exception {
+    void withoutASuccessorTheOutcomeIsUnknown() throws Exception {
         loseASend();
-        tip = Optional.of(new LogTip(new EpochHistory.Start(5, 1_000), 1_000));
-        assertEquals(ResponseCode.SYSTEM_ERROR, next(responses).getCode());
+        Forwarded again = nextRetry();
+        nowMs.set(Relay.HOLD_MS - 1);
+        again.response().completeExceptionally(new Forwarder.NotSentException("cannot connect"));
+
+        assertOutcomeIsUnknown();
     }
 
     @Test
-    void withoutANextEpochALostSendFailsInTimeForARetry() throws Exception {
+    void aLostSendIsNotRepeatedIfItsCopyCouldBeThatOfAnother() throws Exception {
+        follow(true);
+        tip = Optional.of(new LogTip(4, 1_000));
+        arrive(identifiedSend());
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        next(responses);
         loseASend();
-        nowMs.addAndGet(1_500);
-        assertTrue(next(responses).getRemark().contains("the new master did not respond"));
+
+        assertOutcomeIsUnknown();
+        assertTrue(forwarded.isEmpty());
+    }
+
+    private void assertOutcomeIsUnknown() throws InterruptedException {
+        RemotingCommand response = next(responses);
+        assertEquals(ResponseCode.SYSTEM_ERROR, response.getCode());
+        assertTrue(response.getRemark().startsWith("the message may or may not be stored"), response.getRemark());
+    }
+
+    private static RemotingCommand identifiedSend() {
+        return request(RequestCode.SEND_MESSAGE_V2, "i", "UNIQ_KEY\1a", "g", "77");
     }
 
     private void loseASend() throws Exception {
         follow(true);
-        tip = Optional.of(new LogTip(new EpochHistory.Start(4, 0), 1_000));
-        arrive(send());
-        Forwarded sent = next(forwarded);
-        // The failure is then handled on this thread.
-        await().until(() -> sent.response().getNumberOfDependents() > 0);
-        sent.response().completeExceptionally(new IOException("connection lost"));
+        tip = Optional.of(new LogTip(4, 1_000));
+        arrive(identifiedSend());
+        next(forwarded).response().completeExceptionally(new IOException("connection lost"));
     }
 
     @Test

@@ -151,7 +151,7 @@ class RequestAdmissionTest extends RoutingFixture {
         rule = new CommitRule(1, Set.of(1L), 1, 2);
         arrive(send("b"));
         assertEquals(
-                "in-sync replicas not enough: 1 of minInSyncReplicas=2; nothing was stored",
+                "in-sync replicas not enough: 1 of minInSyncReplicas=2; this attempt is not stored, but an earlier one may be",
                 next(responses).getRemark());
     }
 

@@ -15,6 +15,7 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final BlockingQueue<RemotingCommand> servedHere = new LinkedBlockingQueue<>();
     final BlockingQueue<Forwarded> forwarded = new LinkedBlockingQueue<>();
     final BlockingQueue<CompletableFuture<Void>> connecting = new LinkedBlockingQueue<>();
+    final BlockingQueue<CompletableFuture<Boolean>> confirmations = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> lookups = new LinkedBlockingQueue<>();
     final BlockingQueue<String> withdrawnFrom = new LinkedBlockingQueue<>();
     final BrokerConfig config = new BrokerConfig();
@@ -56,7 +58,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     final ClientForwarding forwarding =
             new ClientForwarding(this, new ClientConnections(nowMs::get), writes::mayBegin, this, RELAY_MS, nowMs::get);
     final RequestRouter router = forwarding.router(writes);
-    final ChannelHandlerContext client = newClient();
+    volatile ChannelHandlerContext client = newClient();
 
     volatile Optional<FollowedMaster> followed = Optional.empty();
     volatile Optional<String> listedMaster = Optional.empty();
@@ -119,7 +121,9 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
 
     RemotingCommand arrive(RemotingCommand request) throws Exception {
         RequestKind kind = Arrays.stream(RequestKind.values())
-                .filter(row -> row.codes().contains(request.getCode()))
+                .filter(row -> row.codes()
+                        .contains(
+                                request.getCode() == RepeatedSend.CODE ? RequestCode.SEND_MESSAGE : request.getCode()))
                 .findFirst()
                 .orElseThrow();
         NettyRequestProcessor processor = kind.storesMessage()
@@ -183,6 +187,13 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     @Override
     public Optional<LogTip> logTip() {
         return tip;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirm(OptionalLong logEnd) {
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        confirmations.add(confirmed);
+        return confirmed;
     }
 
     @Override

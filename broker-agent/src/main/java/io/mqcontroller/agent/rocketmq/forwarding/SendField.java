@@ -1,0 +1,37 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the fields of a send's header, which has a long and a short form. */
+@NullMarked
+enum SendField {
+    GROUP("producerGroup", "a"),
+    TOPIC("topic", "b"),
+    QUEUE("queueId", "e"),
+    BORN("bornTimestamp", "g"),
+    PROPERTIES("properties", "i");
+
+    private final String longName;
+    private final String shortName;
+
+    SendField(String longName, String shortName) {
+        this.longName = longName;
+        this.shortName = shortName;
+    }
+
+    /** Empty if it is absent. */
+    String in(RemotingCommand send) {
+        String value = RequestKind.field(send, shortName);
+        return value.isEmpty() ? RequestKind.field(send, longName) : value;
+    }
+
+    /** -1 unless it is a number. */
+    long numberIn(RemotingCommand send) {
+        try {
+            return Long.parseLong(in(send));
+        } catch (NumberFormatException malformed) {
+            return -1;
+        }
+    }
+}

@@ -242,6 +242,10 @@ public final class AdmissionQueue<R extends ClientRequest> {
         Origin origin = entry.request.origin();
         if (!entry.request.type().storesMessage()) {
             return Verdict.SERVE;
+        } else if (availability == Availability.FENCED
+                && entry.request.type() == Type.TRANSACTION_END
+                && origin != Origin.FORMER_MASTER) {
+            return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
         } else if (availability == Availability.FENCED || origin == Origin.FORMER_MASTER) {
             return origin != Origin.CLIENT && nowMs - entry.arrivedMs < ELECTION_NOTICE_MS ? Verdict.HOLD : rejection();
         } else if (availability == Availability.SEEKING_MASTER) {

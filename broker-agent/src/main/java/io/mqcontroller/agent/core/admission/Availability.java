@@ -9,6 +9,6 @@ public enum Availability {
     FORWARDING,
     /** It is a former master, and does not know its successor yet. */
     SEEKING_MASTER,
-    /** It has no permit, and forwards no writes. */
+    /** It has no permit, and forwards no sends. */
     FENCED
 }

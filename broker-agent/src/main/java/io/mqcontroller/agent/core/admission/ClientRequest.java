@@ -7,7 +7,10 @@ public interface ClientRequest {
         SEND,
         /** Stores a message too, but blocks its thread until it is replicated. It keeps no order. */
         BLOCKING_WRITE,
-        /** Needs only the permit, because a producer never learns that the end of its transaction was rejected. */
+        /**
+         * A producer never learns that the end of its transaction was rejected. It therefore needs only the permit, and every broker
+         * without the permit forwards it.
+         */
         TRANSACTION_END,
         /** Appends on a master, like a pop. Without the permit, its own processor routes it. */
         SELF_ROUTED_WRITE,

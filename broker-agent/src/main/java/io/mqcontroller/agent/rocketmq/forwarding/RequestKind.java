@@ -24,6 +24,7 @@ public enum RequestKind {
     SEND(
             List.of(SERVE, HOLD, REJECT, FORWARD, REJECT, REJECT, FORWARD),
             "SEND_MESSAGE SEND_MESSAGE_V2 SEND_BATCH_MESSAGE CONSUMER_SEND_MSG_BACK"),
+    /** The end of a transaction is never rejected; see {@code ClientRequest.Type}. */
     OTHER_WRITE(
             List.of(SERVE, HOLD, REJECT, FORWARD, REJECT, REJECT, FORWARD),
             "END_TRANSACTION SEND_REPLY_MESSAGE SEND_REPLY_MESSAGE_V2 RECALL_MESSAGE"),

@@ -261,6 +261,23 @@ class RelayTest extends RoutingFixture {
         assertEquals(REFUSED, codeFor(send()));
     }
 
+    /** A producer answers a check to the broker that delivered it, for as long as that broker's copy of its session lives. */
+    @ParameterizedTest
+    @ValueSource(strings = {"slave", "lone slave", "fenced"})
+    void theEndOfATransactionReachesTheMasterLongAfterTheRoleChange(String state) throws Exception {
+        listedMaster = Optional.of(MASTER);
+        if (!state.equals("fenced")) {
+            follow(state.equals("slave"));
+        }
+        nowMs.set(RELAY_MS);
+        RemotingCommand commit = request(RequestCode.END_TRANSACTION);
+        commit.markOnewayRPC();
+        arrive(commit);
+
+        await().until(() -> nowMs.incrementAndGet() > 0 && !forwarded.isEmpty());
+        assertSame(commit, next(forwarded).request());
+    }
+
     @Test
     void aStoppingBrokerLeavesNoRequestUnanswered() throws Exception {
         forwarding.beginStop();

@@ -33,6 +33,9 @@ public final class AdmissionQueue<R extends ClientRequest> {
     /** An append that takes longer is stuck in a stalled disk. The sends behind it may be forwarded. */
     static final long STUCK_MS = 250;
 
+    /** A previous master that takes longer to return a forwarded send hangs, and later sends stop waiting for it. */
+    static final long ORDER_WAIT_MS = 1_500;
+
     /**
      * @param threads how many sends may be appended concurrently; one more thread forwards
      * @param requests bounds the requests that wait here or at the next master, as {@code bytes} does
@@ -40,8 +43,15 @@ public final class AdmissionQueue<R extends ClientRequest> {
      */
     public record Limits(int threads, int requests, long bytes, LongSupplier budgetMs) {}
 
-    /** @param takesThread whether it runs on one of the {@link Limits#threads}, which {@link #onThreadFree} must give back */
-    public record Decision<R>(R request, Verdict verdict, boolean takesThread) {}
+    /**
+     * @param takesThread whether it runs on one of the {@link Limits#threads}, which {@link #onThreadFree} must give back
+     * @param target the master to forward to; empty for whichever is known
+     */
+    public record Decision<R>(R request, Verdict verdict, boolean takesThread, String target) {
+        Decision(R request, Verdict verdict) {
+            this(request, verdict, false, "");
+        }
+    }
 
     private final Limits limits;
     private final WriteAdmission window = new WriteAdmission();
@@ -61,6 +71,10 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private long queuedBytes;
     private int appending;
     private boolean forwarding;
+    private String target = "";
+
+    /** Whether the target has taken a forwarded send, and has rejected none since. */
+    private boolean targetTakesSends;
 
     /** Whether a send has waited in vain. Until a master takes one, others get one attempt, so that producers try other groups. */
     private boolean outage;
@@ -71,6 +85,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
         final long arrivedMs = nowMs;
         long retryAtMs = nowMs;
         Verdict state = Verdict.HOLD;
+        String forwardedTo = "";
 
         Entry(R request) {
             this.request = request;
@@ -83,6 +98,15 @@ public final class AdmissionQueue<R extends ClientRequest> {
         final NavigableSet<Entry> waiting = new TreeSet<>(Comparator.comparingLong(entry -> entry.number));
         int running;
         long startedMs;
+
+        /** How many of its requests are at another broker. */
+        int forwarded;
+
+        String lastTarget = "";
+        long lastForwardedMs;
+
+        /** Whether one of them has come back, so that the others may come back too. */
+        boolean returned;
 
         Lane(Object key) {
             this.key = key;
@@ -108,6 +132,14 @@ public final class AdmissionQueue<R extends ClientRequest> {
         }
     }
 
+    /** To be called before {@link #advance}, with the master that this broker forwards sends to, or the empty string. */
+    public void onTarget(String master) {
+        if (!master.equals(target)) {
+            target = master;
+            targetTakesSends = false;
+        }
+    }
+
     public void onPromotion() {
         window.onPromotion(nowMs);
     }
@@ -121,15 +153,22 @@ public final class AdmissionQueue<R extends ClientRequest> {
         sweep();
     }
 
-    /** Another master may exist now, or one has taken a forwarded send. */
+    /** Another master may exist now. */
     public void onOutageEnd() {
         outage = false;
+    }
+
+    /** A master has responded to a forwarded request. {@link #onFinished} follows. */
+    public void onTaken(R request) {
+        outage = false;
+        Entry entry = unfinished.get(request);
+        targetTakesSends |= entry != null && entry.forwardedTo.equals(target);
     }
 
     public void onArrival(R request) {
         Entry entry = new Entry(request);
         if (!hasRoomFor(entry)) {
-            decisions.add(new Decision<>(request, Verdict.REJECT_OVERLOADED, false));
+            decisions.add(new Decision<>(request, Verdict.REJECT_OVERLOADED));
             return;
         }
         unfinished.put(request, entry);
@@ -169,16 +208,21 @@ public final class AdmissionQueue<R extends ClientRequest> {
     public void onNotTaken(R request) {
         Entry entry = unfinished.get(request);
         if (entry == null) {
-            decisions.add(new Decision<>(request, rejection(), false));
-        } else if (entry.state == Verdict.FORWARD && failsFast(entry)) {
-            end(entry, Verdict.REJECT_NO_MASTER);
-        } else {
-            if (entry.state == Verdict.FORWARD) {
-                entry.retryAtMs = nowMs + SWEEP_MS + (nowMs - entry.arrivedMs) / 10;
-            }
-            move(entry, Verdict.HOLD);
-            enqueue(entry);
+            decisions.add(new Decision<>(request, rejection()));
+            return;
         }
+        if (entry.state == Verdict.FORWARD) {
+            laneOf(request).returned = true;
+            targetTakesSends &= !entry.forwardedTo.equals(target);
+            if (failsFast(entry)) {
+                end(entry, Verdict.REJECT_NO_MASTER);
+                examine(laneOf(request));
+                return;
+            }
+            entry.retryAtMs = nowMs + SWEEP_MS + (nowMs - entry.arrivedMs) / 10;
+        }
+        move(entry, Verdict.HOLD);
+        enqueue(entry);
     }
 
     /** The request has its response, or needs none. */
@@ -186,6 +230,9 @@ public final class AdmissionQueue<R extends ClientRequest> {
         Entry entry = unfinished.get(request);
         if (entry != null) {
             remove(entry, entry.state == Verdict.SERVE);
+            if (entry.state == Verdict.FORWARD) {
+                examine(laneOf(request));
+            }
         }
     }
 
@@ -247,11 +294,19 @@ public final class AdmissionQueue<R extends ClientRequest> {
                 && origin != Origin.FORMER_MASTER) {
             return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
         } else if (availability == Availability.FENCED || origin == Origin.FORMER_MASTER) {
-            return origin != Origin.CLIENT && nowMs - entry.arrivedMs < ELECTION_NOTICE_MS ? Verdict.HOLD : rejection();
+            return awaitsElection(entry) ? Verdict.HOLD : rejection();
         } else if (availability == Availability.SEEKING_MASTER) {
             return failsFast(entry) ? rejection() : Verdict.HOLD;
         }
         return nowMs < entry.retryAtMs ? Verdict.HOLD : Verdict.FORWARD;
+    }
+
+    /** A broker that has only just found the next master is not about to be elected, and later sends wait for this one. */
+    private boolean awaitsElection(Entry entry) {
+        return entry.request.origin() != Origin.CLIENT
+                && nowMs - entry.arrivedMs < ELECTION_NOTICE_MS
+                && (availability != Availability.FORWARDING
+                        || entry.arrivedMs >= availableSinceMs + ELECTION_NOTICE_MS);
     }
 
     /** While a known master takes requests, one that runs out of time shows a backlog and no outage. */
@@ -308,13 +363,26 @@ public final class AdmissionQueue<R extends ClientRequest> {
                 return;
             }
         }
-        if (lane.running == 0) {
+        if (lane.running == 0 && lane.forwarded == 0) {
             lanes.remove(lane.key);
             awaitingThread.remove(lane);
         }
     }
 
+    /** A forwarded send that comes back is stored later, so the next one may start only if that is unlikely. */
+    private boolean mayOvertake(Lane lane, Verdict verdict) {
+        if (lane.forwarded == 0) {
+            return false;
+        } else if (verdict == Verdict.FORWARD && lane.lastTarget.equals(target)) {
+            return lane.returned || !targetTakesSends;
+        }
+        return nowMs - lane.lastForwardedMs < ORDER_WAIT_MS;
+    }
+
     private boolean maybeStart(Lane lane, Entry entry, Verdict verdict) {
+        if (mayOvertake(lane, verdict)) {
+            return false;
+        }
         boolean takesThread = verdict == Verdict.FORWARD || entry.request.type() == Type.SEND;
         if (takesThread) {
             if (lane.running > 0 && (verdict == Verdict.SERVE || nowMs - lane.startedMs < STUCK_MS)) {
@@ -330,9 +398,14 @@ public final class AdmissionQueue<R extends ClientRequest> {
             appending += verdict == Verdict.SERVE ? 1 : 0;
             forwarding |= verdict == Verdict.FORWARD;
         }
+        if (verdict == Verdict.FORWARD) {
+            entry.forwardedTo = target;
+            lane.lastTarget = target;
+            lane.lastForwardedMs = nowMs;
+        }
         lane.waiting.remove(entry);
         move(entry, verdict);
-        decisions.add(new Decision<>(entry.request, verdict, takesThread));
+        decisions.add(new Decision<>(entry.request, verdict, takesThread, target));
         return true;
     }
 
@@ -343,7 +416,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
     private void end(Entry entry, Verdict verdict) {
         outage |= verdict == Verdict.REJECT_NO_MASTER && entry.request.type() == Type.SEND && isOverdue(entry);
         remove(entry, false);
-        decisions.add(new Decision<>(entry.request, verdict, false));
+        decisions.add(new Decision<>(entry.request, verdict));
     }
 
     private void remove(Entry entry, boolean served) {
@@ -374,6 +447,11 @@ public final class AdmissionQueue<R extends ClientRequest> {
         if (entry.state != Verdict.SERVE) {
             queued += sign;
             queuedBytes += sign * entry.request.bytes();
+        }
+        if (entry.state == Verdict.FORWARD) {
+            Lane lane = laneOf(entry.request);
+            lane.forwarded += sign;
+            lane.returned &= lane.forwarded > 0;
         }
     }
 }

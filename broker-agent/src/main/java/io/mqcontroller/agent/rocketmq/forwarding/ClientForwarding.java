@@ -98,9 +98,13 @@ public final class ClientForwarding {
         connections.onSend(client);
     }
 
-    CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write) {
+    Optional<String> master() {
+        return masters.current();
+    }
+
+    CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write, String target) {
         quietFromMs = nowMs.getAsLong() + QUIET_MS;
-        return relay.forwardOnce(client, write);
+        return relay.forwardOnce(client, write, target);
     }
 
     public RequestRouter router(WritesInProgress writes) {

@@ -114,10 +114,15 @@ final class Relay {
         return entry.result();
     }
 
-    /** The response to a write; empty if it may be forwarded again, or served here. May wait for the name service. */
-    CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write) {
-        String master =
-                masters.current().filter(known -> !masters.isThisBroker(known)).orElse(null);
+    /**
+     * The response to a write; empty if it may be forwarded again, or served here. May wait for the name service.
+     *
+     * @param target empty for the master that is known now
+     */
+    CompletableFuture<Optional<RemotingCommand>> forwardOnce(ChannelHandlerContext client, Call write, String target) {
+        String master = (target.isEmpty() ? masters.current() : Optional.of(target))
+                .filter(known -> !masters.isThisBroker(known))
+                .orElse(null);
         if (master == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }

@@ -318,7 +318,9 @@ public final class RequestAdmission {
         }
         if (attempt.decision.verdict() == Verdict.FORWARD) {
             attempt.continuesLater = true;
-            forwarding.forwardOnce(ctx, call).thenAccept(response -> onForwarded(call, response));
+            forwarding
+                    .forwardOnce(ctx, call, attempt.decision.target())
+                    .thenAccept(response -> onForwarded(call, response));
             return null;
         } else if (call.type() != Type.TRANSACTION_END && forwarding.availability() == Availability.BELOW_MINIMUM) {
             takeBack(call.request());
@@ -340,18 +342,15 @@ public final class RequestAdmission {
             return;
         }
         // A timeout, or a client that has gone, shows no master.
-        boolean fromMaster = Relay.isFromMaster(response.get());
+        if (Relay.isFromMaster(response.get())) {
+            report(() -> queue.onTaken(call));
+        }
         if (response.get().getCode() == ResponseCode.SERVICE_NOT_AVAILABLE) {
             reject(call, response.get());
         } else {
             call.respond(response.get());
         }
-        report(() -> {
-            if (fromMaster) {
-                queue.onOutageEnd();
-            }
-            queue.onFinished(call);
-        });
+        finish(call);
     }
 
     private void reject(Call call, RemotingCommand rejection) {
@@ -382,7 +381,9 @@ public final class RequestAdmission {
     }
 
     private synchronized List<Decision<Call>> step(Runnable event) {
-        queue.advance(nowMs.getAsLong(), forwarding.availability());
+        Availability now = forwarding.availability();
+        queue.onTarget(now == Availability.FORWARDING ? forwarding.master().orElse("") : "");
+        queue.advance(nowMs.getAsLong(), now);
         event.run();
         if (queue.isHolding() && pollMs != HOLDING_POLL_MS) {
             LockSupport.unpark(timer);

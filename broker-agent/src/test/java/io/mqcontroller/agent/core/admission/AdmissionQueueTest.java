@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class AdmissionQueueTest {
@@ -157,6 +159,94 @@ class AdmissionQueueTest {
         assertEquals("SERVE a2", run());
     }
 
+    @Test
+    void oneSendOfAConnectionIsInFlightUntilTheTargetHasTakenOne() {
+        forwardTo("B");
+        Request first = send("a1");
+        Stream.of("a2", "a3").forEach(this::send);
+        assertEquals("FORWARD a1", start());
+
+        queue.onNotTaken(first);
+        pass(AdmissionQueue.SWEEP_MS, FORWARDING);
+        assertEquals("FORWARD a1", start());
+        take(first);
+        assertEquals("FORWARD a2, FORWARD a3", start());
+    }
+
+    @Test
+    void aRejectedSendWaitsForTheLaterOnesInFlight() {
+        List<Request> open = pipelineTo("B");
+        queue.onNotTaken(open.get(0));
+        Request other = send("b1");
+        start();
+        take(other);
+        send("a4");
+        pass(AdmissionQueue.SWEEP_MS, FORWARDING);
+        assertEquals("", start());
+
+        queue.onNotTaken(open.get(1));
+        pass(2 * AdmissionQueue.SWEEP_MS, FORWARDING);
+        assertEquals("FORWARD a2, FORWARD a3, FORWARD a4", run());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WRITABLE, '', SERVE", "FORWARDING, C, FORWARD"})
+    void noSendOvertakesThoseAtThePreviousMaster(Availability next, String target, Verdict verdict) {
+        List<Request> open = pipelineTo("B");
+        queue.onTarget(target);
+        pass(1, next);
+        send("a4");
+        assertEquals("", start());
+
+        open.forEach(queue::onNotTaken);
+        pass(AdmissionQueue.SWEEP_MS, next);
+        assertEquals("%1$s a2, %1$s a3, %1$s a4".formatted(verdict), run());
+    }
+
+    @Test
+    void aPreviousMasterThatHangsDelaysLaterSendsOnlyBriefly() {
+        pipelineTo("B");
+        pass(AdmissionQueue.ORDER_WAIT_MS - AdmissionQueue.SWEEP_MS, WRITABLE);
+        send("a4");
+        assertEquals("", start());
+        pass(AdmissionQueue.SWEEP_MS, WRITABLE);
+        assertEquals("SERVE a4", start());
+    }
+
+    @Test
+    void aMasterThatHasJustFoundItsSuccessorReturnsForwardedSends() {
+        pass(0, SEEKING_MASTER);
+        arrive("a1", Type.SEND, Origin.FORMER_MASTER, 1);
+        assertEquals("", run());
+        pass(1, FORWARDING);
+        assertEquals("REJECT_NO_MASTER a1", run());
+
+        pass(AdmissionQueue.ELECTION_NOTICE_MS, FORWARDING);
+        arrive("a2", Type.SEND, Origin.FORMER_MASTER, 1);
+        assertEquals("", run(), "it may have been elected again");
+    }
+
+    private void forwardTo(String master) {
+        queue.onTarget(master);
+        pass(0, FORWARDING);
+    }
+
+    /** Leaves a2 and a3 in flight. */
+    private List<Request> pipelineTo(String master) {
+        forwardTo(master);
+        Request first = send("a1");
+        start();
+        take(first);
+        List<Request> open = List.of(send("a2"), send("a3"));
+        assertEquals("FORWARD a2, FORWARD a3", start());
+        return open;
+    }
+
+    private void take(Request forwarded) {
+        queue.onTaken(forwarded);
+        queue.onFinished(forwarded);
+    }
+
     private void pass(long ms, Availability availability) {
         nowMs += ms;
         queue.advance(nowMs, availability);
@@ -174,12 +264,23 @@ class AdmissionQueueTest {
 
     /** Finishes every request that starts, and returns the decisions. */
     private String run() {
+        return carryOut(true);
+    }
+
+    /** Leaves the requests unfinished. */
+    private String start() {
+        return carryOut(false);
+    }
+
+    private String carryOut(boolean finishing) {
         List<Decision<Request>> all = new ArrayList<>(queue.takeDecisions());
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).takesThread()) {
                 queue.onThreadFree(all.get(i));
             }
-            queue.onFinished(all.get(i).request());
+            if (finishing) {
+                queue.onFinished(all.get(i).request());
+            }
             all.addAll(queue.takeDecisions());
         }
         return all.stream()

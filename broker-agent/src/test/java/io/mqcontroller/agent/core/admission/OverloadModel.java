@@ -181,6 +181,9 @@ final class OverloadModel {
                             ClientRequest.Origin.FORMER_MASTER,
                             send.deadlineMs(),
                             stored -> at(nowMs + 1, () -> {
+                                if (stored) {
+                                    former.onTaken(send);
+                                }
                                 former.onFinished(send);
                                 send.respond().accept(stored);
                             })));

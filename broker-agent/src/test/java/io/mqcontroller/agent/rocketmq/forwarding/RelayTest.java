@@ -51,6 +51,17 @@ class RelayTest extends RoutingFixture {
     }
 
     @Test
+    void sendsArePipelinedOnceTheMasterHasTakenOne() throws Exception {
+        follow(true);
+        arrive(send());
+        List<RemotingCommand> later = List.of(arrive(send()), arrive(send()));
+        next(forwarded).respond(ResponseCode.SUCCESS);
+
+        await().until(() -> forwarded.size() == later.size());
+        assertEquals(later, forwarded.stream().map(Forwarded::request).toList());
+    }
+
+    @Test
     void aRejectedSendGoesToTheMasterOfANewLookup() throws Exception {
         listedMaster = Optional.of("10.0.0.3:10911");
         arrive(send());

@@ -4,6 +4,7 @@ import static io.mqcontroller.proto.config.Setting.Scope.LOCAL;
 import static io.mqcontroller.proto.config.Setting.Scope.SAME_ON_ALL;
 import static io.mqcontroller.proto.config.Setting.Trait.REQUIRED;
 
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.proto.config.Setting;
 import io.mqcontroller.proto.config.SettingTable;
 import io.mqcontroller.proto.config.ValueType;
@@ -76,6 +77,13 @@ public final class AgentKeys {
             "false",
             LOCAL,
             "Whether an [unconfirmed send](guarantees.md#unconfirmed-sends) gets an error instead of a status such as `FLUSH_SLAVE_TIMEOUT`.");
+    public static final Setting<ProducerTimeouts> PRODUCER_TIMEOUTS = OWN.add(
+            "producerTimeoutMillis",
+            ProducerTimeouts.TYPE,
+            "",
+            LOCAL,
+            "How long producers wait for a send, which sets its [deadline](replication.md#deadlines). Default: 3000, or a longer `slaveTimeout`.");
+
     public static final Setting<Boolean> RESEND_TRUNCATED = OWN.add(
             "resendTruncatedMessages",
             ValueType.flag(),

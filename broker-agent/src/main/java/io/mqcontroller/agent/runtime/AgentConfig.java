@@ -2,6 +2,7 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentSettings;
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.proto.config.BrokerConf;
 import io.mqcontroller.proto.config.EditDistance;
 import io.mqcontroller.proto.config.Setting;
@@ -182,6 +183,10 @@ public record AgentConfig(AgentSettings settings, Path identityFile, List<String
     /** The value of a key that need not be set; else "". */
     public String textOrEmpty(Setting<String> key) {
         return settings.values().find(key).orElse("");
+    }
+
+    public ProducerTimeouts producerTimeouts() {
+        return settings.values().find(AgentKeys.PRODUCER_TIMEOUTS).orElse(ProducerTimeouts.NONE);
     }
 
     /** A program with its first arguments; or none. */

@@ -39,7 +39,7 @@ public final class AdmissionQueue<R extends ClientRequest> {
     /**
      * @param threads how many sends may be appended concurrently; one more thread forwards
      * @param requests bounds the requests that wait here or at the next master, as {@code bytes} does
-     * @param budgetMs the time that a send has on arrival
+     * @param budgetMs the time that a send has on arrival, unless its timeout is known
      */
     public record Limits(int threads, int requests, long bytes, LongSupplier budgetMs) {}
 
@@ -279,10 +279,21 @@ public final class AdmissionQueue<R extends ClientRequest> {
         } else if (availability == Availability.WRITABLE
                 || (availability == Availability.BELOW_MINIMUM && request.type() == Type.TRANSACTION_END)) {
             return Verdict.SERVE;
-        } else if (window.holds(entry.arrivedMs, nowMs)) {
+        } else if (window.holds(entry.arrivedMs, nowMs - extraHoldMs(entry))) {
             return Verdict.HOLD;
         }
         return availability == Availability.BELOW_MINIMUM ? rejection() : decideWithoutPermit(entry);
+    }
+
+    /** A producer with more time waits longer for the slaves. A fenced master holds it no longer, because it may have a successor. */
+    private long extraHoldMs(Entry entry) {
+        return availability == Availability.BELOW_MINIMUM && entry.request.hasKnownTimeout()
+                ? Math.max(
+                        0,
+                        entry.request.deadlineMs()
+                                - entry.arrivedMs
+                                - Deadlines.budgetMs(Deadlines.DEFAULT_CLIENT_TIMEOUT_MS))
+                : 0;
     }
 
     private Verdict decideWithoutPermit(Entry entry) {
@@ -328,6 +339,13 @@ public final class AdmissionQueue<R extends ClientRequest> {
     }
 
     private boolean isOverdue(Entry entry) {
+        if (entry.state == Verdict.SERVE
+                && availability == Availability.FORWARDING
+                && entry.request.hasKnownTimeout()
+                && nowMs - entry.arrivedMs >= limits.budgetMs().getAsLong()) {
+            // It is stuck in a former master's store, and its producer can use the rest of its time at the successor.
+            return true;
+        }
         return nowMs >= entry.request.deadlineMs() - (entry.state == Verdict.HOLD ? MIN_REMAINING_MS : 0);
     }
 

@@ -41,6 +41,11 @@ public interface ClientRequest {
     /** When the response is due. */
     long deadlineMs();
 
+    /** Whether the operator has said how long its client waits. Otherwise the deadline is only a guess. */
+    default boolean hasKnownTimeout() {
+        return false;
+    }
+
     /** Whether its client has closed the connection. Never true of a one-way request. */
     boolean isAbandoned();
 }

@@ -29,7 +29,7 @@ public final class Deadlines {
     private static final int MAX_DOUBLINGS = 4;
 
     /**
-     * Says when the response is due, and whether that is the time of an earlier attempt.
+     * Says when the response is due, and whether the attempt arrived within the timeout of an earlier one.
      *
      * @param attempt counts from 1
      */
@@ -54,8 +54,11 @@ public final class Deadlines {
         return clientTimeoutMs - Math.min(MARGIN_MS, clientTimeoutMs / 5);
     }
 
-    /** @param message identifies a message across its attempts; called only while retries are expected */
-    public Deadline ofSend(Supplier<Optional<String>> message, long clientTimeoutMs, long nowMs) {
+    /**
+     * @param message identifies a message across its attempts; called only while retries are expected
+     * @param perAttempt whether the client has this timeout for each attempt
+     */
+    public Deadline ofSend(Supplier<Optional<String>> message, long clientTimeoutMs, boolean perAttempt, long nowMs) {
         forgetOld(nowMs);
         Failure last =
                 failures.isEmpty() ? null : message.get().map(failures::remove).orElse(null);
@@ -66,7 +69,7 @@ public final class Deadlines {
         // A client that still retries after the assumed timeout has a longer one.
         Deadline before = last.deadline();
         boolean kept = nowMs < before.atMs() + MARGIN_MS;
-        return new Deadline(kept ? before.atMs() : nowMs + budgetMs, kept, before.attempt() + 1, nowMs);
+        return new Deadline(kept && !perAttempt ? before.atMs() : nowMs + budgetMs, kept, before.attempt() + 1, nowMs);
     }
 
     /** A client retries immediately. The same message after a pause is a new send. */

@@ -570,6 +570,7 @@ public final class CompatibilityTable {
             mentions(LOCKS, "the lifetime of locks", LOCK_LIFETIME_PROPERTY, "60000"),
             mentions("remoting/protocol/header/PullMessageResponseHeader", "the field", "maxOffset"),
             constant(NAMES, "TOOLS_CONSUMER_GROUP", MixAll.TOOLS_CONSUMER_GROUP),
+            constant(NAMES, "CLIENT_INNER_PRODUCER_GROUP", MixAll.CLIENT_INNER_PRODUCER_GROUP),
             constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),
             constant(PROPERTIES, "PROPERTY_REAL_TOPIC", MessageConst.PROPERTY_REAL_TOPIC),
             constant(

@@ -54,7 +54,11 @@ public final class WriteAnswers {
 
     /** Whether a forwarder may repeat the request. A repetition would only add to an overload. */
     public static boolean invitesRetry(RemotingCommand response) {
-        return response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE && !OVERLOADED.equals(response.getRemark());
+        return response.getCode() == ResponseCode.SERVICE_NOT_AVAILABLE && !isOverloaded(response);
+    }
+
+    public static boolean isOverloaded(RemotingCommand response) {
+        return OVERLOADED.equals(response.getRemark());
     }
 
     /** Responds to a request whose processor has already returned. */

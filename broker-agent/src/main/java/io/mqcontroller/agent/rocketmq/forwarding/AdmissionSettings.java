@@ -3,15 +3,19 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
 import io.mqcontroller.agent.core.admission.ClientRequest;
 import io.mqcontroller.agent.core.admission.Deadlines;
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import java.util.OptionalLong;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.NullMarked;
 
 /** Derives the limits of the {@link AdmissionQueue}, and its responses, from the broker's keys. */
 @NullMarked
-public record AdmissionSettings(BrokerConfig broker, MessageStoreConfig store, boolean failsUnconfirmedSends) {
+public record AdmissionSettings(
+        BrokerConfig broker, MessageStoreConfig store, boolean failsUnconfirmedSends, ProducerTimeouts producers) {
     private static final int DEFAULT_SYNC_FLUSH_TIMEOUT_MS = 5_000;
 
     /** How long RocketMQ's clients wait for a response. A poll adds its own waiting time. */
@@ -24,6 +28,16 @@ public record AdmissionSettings(BrokerConfig broker, MessageStoreConfig store, b
             case OFFSET_QUERY, OFFSET_COMMIT -> 5_000;
             default -> Deadlines.DEFAULT_CLIENT_TIMEOUT_MS;
         };
+    }
+
+    /** The timeout that the operator has given for this send's producer. */
+    OptionalLong producerTimeoutMs(Call.Arrival arrival) {
+        if (!arrival.isProducersSend()) {
+            return OptionalLong.empty();
+        }
+        String group = SendField.GROUP.in(arrival.request());
+        // A consumer returns messages through that group, with the default timeout.
+        return producers.of(group, group.equals(MixAll.CLIENT_INNER_PRODUCER_GROUP) || arrival.isFromGrpcClient());
     }
 
     /** A request does not carry its client's timeout. An operator who lets a send wait longer has clients that do. */

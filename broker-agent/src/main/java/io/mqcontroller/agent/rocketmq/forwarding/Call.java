@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +30,7 @@ final class Call implements ClientRequest {
     private final Arrival arrival;
     private final Type type;
     private final Deadline deadline;
+    private final boolean hasKnownTimeout;
     private final long bytes;
     private final SendAttempts attempts;
     private volatile boolean answered;
@@ -53,13 +56,29 @@ final class Call implements ClientRequest {
             return kind == RequestKind.SEND && request.getCode() != RequestCode.CONSUMER_SEND_MSG_BACK;
         }
 
+        /** RocketMQ's proxy names the topic as the producer group, and adds the client's host. */
+        boolean isFromGrpcClient() {
+            return isProducersSend()
+                    && SendField.GROUP.in(request).equals(SendField.TOPIC.in(request))
+                    && SendField.PROPERTIES
+                            .in(request)
+                            .contains(MessageConst.PROPERTY_BORN_HOST + MessageDecoder.NAME_VALUE_SEPARATOR);
+        }
+
+        /** The Java remoting client has one timeout for all attempts. */
+        boolean hasTimeoutPerAttempt() {
+            return request.getLanguage() == LanguageCode.GO || isFromGrpcClient();
+        }
+
         /** Whether it is a send that comes from its client's own loop of retries. */
         boolean isOwnSend() {
             return kind == RequestKind.SEND && !ProxyForwarder.isForwarded(request);
         }
     }
 
-    Call(Arrival arrival, Type type, Deadline deadline) {
+    /** @param hasKnownTimeout whether the deadline comes from {@code producerTimeoutMillis} */
+    Call(Arrival arrival, Type type, Deadline deadline, boolean hasKnownTimeout) {
+        this.hasKnownTimeout = hasKnownTimeout;
         this.arrival = arrival;
         this.type = type;
         this.deadline = deadline;
@@ -154,6 +173,11 @@ final class Call implements ClientRequest {
     @Override
     public long deadlineMs() {
         return deadline.atMs();
+    }
+
+    @Override
+    public boolean hasKnownTimeout() {
+        return hasKnownTimeout;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ final class Relay {
     private static final long POLL_TIMEOUT_MS = 60_000;
 
     private static final long RETRY_MS = 10;
+    private static final long REPLACEMENT_CHECK_MS = 250;
 
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
 
@@ -134,11 +136,27 @@ final class Relay {
                 .lostAfter()
                 .map(tip -> RepeatedSend.of(write.request(), tip))
                 .orElse(write.request());
-        return forwarder
-                .forward(client, request, master, write.deadlineMs() - nowMs.getAsLong())
-                .handle((response, failure) -> failure == null
-                        ? onResponse(write, master, before, response)
-                        : onFailure(write, master, before, failure));
+        long timeoutMs = write.deadlineMs() - nowMs.getAsLong();
+        CompletableFuture<RemotingCommand> pending = forwarder.forward(client, request, master, timeoutMs);
+        if (timeoutMs > HOLD_MS) {
+            thread.schedule(() -> failOnceReplaced(pending, master), HOLD_MS, TimeUnit.MILLISECONDS);
+        }
+        return pending.handle((response, failure) -> failure == null
+                ? onResponse(write, master, before, response)
+                : onFailure(write, master, before, failure));
+    }
+
+    /** A master that hangs, or whose machine is lost, closes no connection. A long deadline must not keep a write there. */
+    private void failOnceReplaced(CompletableFuture<RemotingCommand> pending, String master) {
+        if (pending.isDone()) {
+            return;
+        }
+        masters.doubt();
+        if (masters.current().filter(next -> !next.equals(master)).isPresent()) {
+            pending.completeExceptionally(new IOException(master + " was replaced"));
+        } else {
+            thread.schedule(() -> failOnceReplaced(pending, master), REPLACEMENT_CHECK_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     private Optional<RemotingCommand> onResponse(

@@ -17,6 +17,7 @@ import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -151,8 +152,11 @@ public final class RequestAdmission {
 
     void onArrival(Call.Arrival arrival) {
         Optional<EarlierAttempt> lost = RepeatedSend.restore(arrival.request());
-        Call call = new Call(
-                arrival, settings.typeOf(arrival.kind(), arrival.request().getCode()), assignDeadline(arrival));
+        int code = arrival.request().getCode();
+        OptionalLong knownTimeoutMs = settings.producerTimeoutMs(arrival);
+        Deadline deadline =
+                assignDeadline(arrival, knownTimeoutMs.orElse(settings.clientTimeoutMs(arrival.kind(), code)));
+        Call call = new Call(arrival, settings.typeOf(arrival.kind(), code), deadline, knownTimeoutMs.isPresent());
         if (arrival.isProducersSend()) {
             Optional<EarlierAttempt> failed = failedAttempts.take(arrival::messageId, nowMs.getAsLong());
             lost.or(() -> failed).ifPresent(call.attempts()::follow);
@@ -163,15 +167,13 @@ public final class RequestAdmission {
         report(() -> queue.onArrival(call));
     }
 
-    private synchronized Deadline assignDeadline(Call.Arrival arrival) {
-        long timeoutMs =
-                settings.clientTimeoutMs(arrival.kind(), arrival.request().getCode());
+    private synchronized Deadline assignDeadline(Call.Arrival arrival, long timeoutMs) {
         long arrivedMs = nowMs.getAsLong();
         if (!arrival.isOwnSend()) {
             long leftMs = Math.min(Deadlines.budgetMs(timeoutMs), ProxyForwarder.remainingMs(arrival.request()));
             return Deadline.ofFirstAttempt(arrivedMs, leftMs);
         }
-        return deadlines.ofSend(arrival::messageId, timeoutMs, arrivedMs);
+        return deadlines.ofSend(arrival::messageId, timeoutMs, arrival.hasTimeoutPerAttempt(), arrivedMs);
     }
 
     /** Follows the responses to one request. */
@@ -207,7 +209,8 @@ public final class RequestAdmission {
     /** The response keeps its ticket, so the permit is checked when it is finally written. */
     private boolean maybeAwaitConfirmation(Call call, RemotingCommand response) {
         SendAttempts attempts = call.attempts();
-        boolean waits = attempts.joinedEnd().isPresent() && !attempts.hasAwaitedConfirmation();
+        boolean waits =
+                (attempts.joinedEnd().isPresent() && !attempts.hasAwaitedConfirmation()) || outwaitsTheStore(call);
         if (!waits || !attempts.beginConfirmation(nowMs.getAsLong())) {
             return false;
         }
@@ -219,6 +222,15 @@ public final class RequestAdmission {
             call.connection().writeAndFlush(response);
         });
         return true;
+    }
+
+    /** RocketMQ gives up after {@code slaveTimeout} or {@code syncFlushTimeout}, whatever time the producer has left. */
+    private boolean outwaitsTheStore(Call call) {
+        Availability now = forwarding.availability();
+        return call.hasKnownTimeout()
+                && call.attempts().isServedHere()
+                && !call.isAbandoned()
+                && (now == Availability.WRITABLE || now == Availability.BELOW_MINIMUM);
     }
 
     private void rememberForRetry(Call call, boolean mayBeStored) {
@@ -242,6 +254,7 @@ public final class RequestAdmission {
     private void onResponse(Call call, RemotingCommand response) {
         call.markAnswered();
         nameQueueOfCopy(call, response);
+        boolean overloaded = response.getCode() == ResponseCode.SYSTEM_BUSY || WriteAnswers.isOverloaded(response);
         if (response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend()) {
             WriteAnswers.admitEarlierAttempts(
                     response, call.attempts().lostAfter().isPresent());
@@ -259,9 +272,10 @@ public final class RequestAdmission {
         }
         boolean failedSend =
                 response.getCode() != ResponseCode.SUCCESS && call.arrival().isOwnSend();
-        if (failedSend && response.getCode() == ResponseCode.SYSTEM_BUSY) {
-            // Java up to 5.2.0 and Go do not retry that code.
-            response.setCode(ResponseCode.SERVICE_NOT_AVAILABLE);
+        if (failedSend && overloaded && call.attempts().lostAfter().isEmpty()) {
+            // A gRPC client backs off only after SYSTEM_BUSY. Java up to 5.2.0 and Go do not retry that code.
+            response.setCode(
+                    call.arrival().isFromGrpcClient() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SERVICE_NOT_AVAILABLE);
         }
         Optional<String> retried = failedSend ? call.arrival().messageId() : Optional.empty();
         report(() -> {

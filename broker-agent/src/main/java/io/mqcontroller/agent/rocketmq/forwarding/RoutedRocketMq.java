@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
@@ -21,7 +22,8 @@ public record RoutedRocketMq(
         Supplier<Optional<EpochHistory.Start>> epoch,
         Staleness staleness,
         Supplier<Optional<String>> otherMaster,
-        boolean failsUnconfirmedSends)
+        boolean failsUnconfirmedSends,
+        ProducerTimeouts producerTimeouts)
         implements RoutedBroker {
     @Override
     public String ownAddress() {
@@ -35,7 +37,8 @@ public record RoutedRocketMq(
 
     @Override
     public AdmissionSettings admissionSettings() {
-        return new AdmissionSettings(broker.getBrokerConfig(), broker.getMessageStoreConfig(), failsUnconfirmedSends);
+        return new AdmissionSettings(
+                broker.getBrokerConfig(), broker.getMessageStoreConfig(), failsUnconfirmedSends, producerTimeouts);
     }
 
     @Override

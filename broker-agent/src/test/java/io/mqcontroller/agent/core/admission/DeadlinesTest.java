@@ -15,7 +15,7 @@ class DeadlinesTest {
     private long nowMs;
 
     private Deadline rejectAttempt() {
-        Deadline deadline = deadlines.ofSend(() -> Optional.of("a"), 3_000, nowMs);
+        Deadline deadline = deadlines.ofSend(() -> Optional.of("a"), 3_000, false, nowMs);
         nowMs = deadline.earliestRejectionMs();
         deadlines.onFailure("a", deadline, nowMs);
         return deadline;

@@ -155,7 +155,7 @@ final class OverloadModel {
 
     private void arrive(Attempt attempt) {
         String id = Long.toString(attempt.beganMs());
-        Deadlines.Deadline deadline = deadlines.ofSend(() -> Optional.of(id), plan.assumedTimeoutMs(), nowMs);
+        Deadlines.Deadline deadline = deadlines.ofSend(() -> Optional.of(id), plan.assumedTimeoutMs(), false, nowMs);
         former.onArrival(new Send(attempt, ClientRequest.Origin.CLIENT, deadline.atMs(), stored -> {
             if (!stored) {
                 deadlines.onFailure(id, deadline, nowMs);

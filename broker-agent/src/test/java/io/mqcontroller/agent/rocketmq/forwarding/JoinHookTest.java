@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.tables.UnstartedBroker;
@@ -270,7 +271,7 @@ class JoinHookTest extends RoutingFixture {
 
     @Override
     public AdmissionSettings admissionSettings() {
-        return new AdmissionSettings(config, storeConfig, true);
+        return new AdmissionSettings(config, storeConfig, true, ProducerTimeouts.NONE);
     }
 
     @Override

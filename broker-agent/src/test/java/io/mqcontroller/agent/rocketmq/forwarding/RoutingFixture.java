@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.rocketmq.fencing.AnswerGate;
 import io.mqcontroller.agent.rocketmq.fencing.PermittedProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
@@ -176,7 +177,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
 
     @Override
     public AdmissionSettings admissionSettings() {
-        return new AdmissionSettings(config, storeConfig, false);
+        return new AdmissionSettings(config, storeConfig, false, ProducerTimeouts.NONE);
     }
 
     @Override

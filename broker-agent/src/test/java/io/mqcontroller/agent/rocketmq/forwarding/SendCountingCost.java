@@ -28,7 +28,7 @@ final class SendCountingCost {
                 new Call.Arrival(RequestKind.SEND, new EmbeddedChannel(), request, () -> {}, ForkJoinPool.commonPool());
         for (int round = 0; round < 10; round++) {
             SendCounter sends = new SendCounter();
-            List<Call> calls = Stream.generate(() -> new Call(arrival, Type.SEND, Deadline.ofFirstAttempt(0, 0)))
+            List<Call> calls = Stream.generate(() -> new Call(arrival, Type.SEND, Deadline.ofFirstAttempt(0, 0), false))
                     .limit(SENDS)
                     .toList();
             long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.forwarding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.admission.ProducerTimeouts;
 import io.mqcontroller.agent.core.health.SendTally;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UnconfirmedSendsTest extends RoutingFixture {
     @Override
     public AdmissionSettings admissionSettings() {
-        return new AdmissionSettings(config, storeConfig, true);
+        return new AdmissionSettings(config, storeConfig, true, ProducerTimeouts.NONE);
     }
 
     private static RemotingCommand send() {

@@ -37,6 +37,7 @@ record ApplicationClient(String source, String user, String secret, SocketFactor
             "bornTimestamp", "1",
             "flag", "0");
 
+    private static final int REPEATED_SEND = 19_100;
     private static final int TIMEOUT_MS = 30_000;
 
     ApplicationClient(String source, String user, String secret) {
@@ -53,6 +54,17 @@ record ApplicationClient(String source, String user, String secret, SocketFactor
 
     RemotingFrame call(Broker broker, int code, Map<String, String> fields, String body)
             throws IOException, GeneralSecurityException {
+        return call(broker, code, "", fields, body);
+    }
+
+    /** Sends the message as a forwarder repeats it, whose commit log ended at this offset before the first attempt. */
+    RemotingFrame repeat(Broker broker, long offset, Map<String, String> fields, String body)
+            throws IOException, GeneralSecurityException {
+        return call(broker, REPEATED_SEND, " _mqcRepeats=" + SEND_MESSAGE + ",999999," + offset, fields, body);
+    }
+
+    private RemotingFrame call(Broker broker, int code, String remark, Map<String, String> fields, String body)
+            throws IOException, GeneralSecurityException {
         SortedMap<String, String> all = new TreeMap<>(fields);
         if (!user.isEmpty()) {
             all.put("AccessKey", user);
@@ -63,7 +75,8 @@ record ApplicationClient(String source, String user, String secret, SocketFactor
         }
         try (Socket socket = connect(broker, broker.port())) {
             socket.getOutputStream()
-                    .write(new RemotingFrame(code, 0, 1, "", all, body.getBytes(UTF_8), RemotingFrame.HeaderType.BINARY)
+                    .write(new RemotingFrame(
+                                    code, 0, 1, remark, all, body.getBytes(UTF_8), RemotingFrame.HeaderType.BINARY)
                             .encode());
             return RemotingClient.readFrame(new DataInputStream(socket.getInputStream()));
         }

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,12 +91,18 @@ class BrokerAuthorizationIT {
             // The agent also replicates from a master that rejects the agents' requests.
             admin.run("updateTopic", "-b", second.address(), "-t", "later");
             send(cluster, admin, "after");
+            assertNotEquals(
+                    SUCCESS,
+                    ALLOWED.repeat(second, 0, ApplicationClient.SEND_FIELDS, "repeated")
+                            .code());
             awaitOutput(cluster, admin, "outside", "listUser", "-b", first.address());
             cluster.await("the slave has the new topic", 60, () -> Files.readString(
                             first.store().resolve("config/topics.json"))
                     .contains("\"later\""));
             String read = admin.run("printMsg", "-t", "orders");
-            assertTrue(read.contains("BODY: before") && read.contains("BODY: after"), read);
+            assertTrue(
+                    read.contains("BODY: before") && read.contains("BODY: after") && !read.contains("BODY: repeated"),
+                    read);
         }
     }
 
@@ -208,6 +215,7 @@ class BrokerAuthorizationIT {
                         == 0);
         assertEquals(rejection, denied.send(first, "denied").code());
         assertStoredAsFromOutside(cluster, first, second);
+        assertARepetitionIsAuthorizedAndJoinsItsCopy(second, denied, rejection);
 
         cluster.awaitAllInSync();
         List<ProcessHandle> withCompanion = second.processes();
@@ -219,6 +227,21 @@ class BrokerAuthorizationIT {
             // An unmodified successor could not take the port back.
             withCompanion.forEach(ProcessHandle::destroyForcibly);
         }
+    }
+
+    private static void assertARepetitionIsAuthorizedAndJoinsItsCopy(
+            Broker master, ApplicationClient denied, int rejection) throws Exception {
+        Map<String, String> fields = new HashMap<>(ApplicationClient.SEND_FIELDS);
+        fields.put("properties", "UNIQ_KEY\1repeated");
+        String id = ALLOWED.call(master, ApplicationClient.SEND_MESSAGE, fields, "once")
+                .fields()
+                .get("msgId");
+        long offset = Long.parseLong(id.substring(16), 16);
+
+        RemotingFrame joined = ALLOWED.repeat(master, offset, fields, "once");
+        assertEquals(SUCCESS, joined.code(), joined.remark());
+        assertEquals(id, joined.fields().get("msgId"));
+        assertEquals(rejection, denied.repeat(master, offset, fields, "once").code());
     }
 
     private static void assertStoredAsFromOutside(TestCluster cluster, Broker through, Broker master) throws Exception {

@@ -8,7 +8,9 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +101,11 @@ public final class RequestRouter {
             if (kind == RequestKind.SESSION && !forwarded && route != Route.FORWARD) {
                 sessions.onRequest(ctx, request, route);
             }
+            if (state == RoutingState.FORMER_MASTER && request.getCode() == RequestCode.GET_CONSUMER_LIST_BY_GROUP) {
+                // Its own list is complete after a switchover, and empty after a restart.
+                RemotingCommand own = serve(ctx, request);
+                return own == null || own.getCode() == ResponseCode.SUCCESS ? own : forward(kind, ctx, request);
+            }
             return switch (route) {
                 // A request to hold has passed its admission by now.
                 case SERVE, HOLD, COPY ->
@@ -148,7 +155,8 @@ public final class RequestRouter {
             CompletableFuture<Boolean> answered = forwarding
                     .forward(kind, ctx, request)
                     .thenApply(ofMaster -> {
-                        Optional<RemotingCommand> response = ofMaster.or(() -> withoutMaster(kind, ctx, request));
+                        Optional<RemotingCommand> response = ofMaster.or(() -> withoutMaster(kind, ctx, request))
+                                .filter(present -> !dropsQueues(request, present));
                         response.ifPresent(present -> WriteAnswers.send(ctx, request, present));
                         return response.isPresent();
                     });
@@ -207,6 +215,13 @@ public final class RequestRouter {
         public boolean rejectRequest() {
             return false;
         }
+    }
+
+    /** The Go client takes an error for an empty group, and stops consuming. Without a response it keeps its queues. */
+    private static boolean dropsQueues(RemotingCommand request, RemotingCommand response) {
+        return request.getCode() == RequestCode.GET_CONSUMER_LIST_BY_GROUP
+                && request.getLanguage() == LanguageCode.GO
+                && response.getCode() != ResponseCode.SUCCESS;
     }
 
     private static RemotingCommand busy(String remark) {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -145,6 +146,36 @@ class RequestRouterTest extends RoutingFixture {
         assertEquals(
                 ResponseCode.POLLING_TIMEOUT,
                 codeWithoutMaster(request(RequestCode.POP_MESSAGE, "pollTime", "15000", "order", "true")));
+    }
+
+    /** A broker that was restarted knows no consumer until its next heartbeat. */
+    @Test
+    void aFormerMasterGivesGoAListOfConsumersOrNoResponse() throws Exception {
+        forwarding.beginSwitchover();
+        follow(true);
+        NettyRequestProcessor lists = router.before(RequestKind.LOOKUP, this);
+        RemotingCommand query = request(RequestCode.GET_CONSUMER_LIST_BY_GROUP);
+        query.setLanguage(LanguageCode.GO);
+        assertEquals(ResponseCode.SUCCESS, lists.processRequest(client, query).getCode());
+
+        codeHere = ResponseCode.SYSTEM_ERROR;
+        assertNull(lists.processRequest(client, query));
+        next(forwarded).respond(ResponseCode.SYSTEM_ERROR);
+        arrive(query);
+        Forwarded withoutMaster = next(forwarded);
+        nowMs.addAndGet(Relay.HOLD_MS);
+        withoutMaster.respond(REFUSED);
+        arrive(query);
+        next(forwarded).respond(ResponseCode.SUCCESS);
+        assertEquals(ResponseCode.SUCCESS, next(responses).getCode());
+
+        arrive(request(RequestCode.GET_CONSUMER_LIST_BY_GROUP));
+        next(forwarded).respond(ResponseCode.SYSTEM_ERROR);
+        assertEquals(
+                ResponseCode.SYSTEM_ERROR,
+                next(responses).getCode(),
+                "a timeout would close a Java client's connection");
+        assertTrue(responses.isEmpty());
     }
 
     private int codeWithoutMaster(RemotingCommand request) throws Exception {

@@ -67,6 +67,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
     volatile CommitRule rule = new CommitRule(1, Set.of(1L, 2L), 2, 2);
     volatile Optional<LogTip> tip = Optional.empty();
     volatile boolean respondsHere = true;
+    volatile int codeHere = ResponseCode.SUCCESS;
     volatile Runnable whileServing = () -> {};
     volatile boolean stale;
     volatile boolean closedToConsumers;
@@ -157,7 +158,7 @@ abstract class RoutingFixture implements RoutedBroker, Forwarder, NettyRequestPr
         boolean responds = respondsHere;
         servedHere.add(request);
         whileServing.run();
-        return responds ? RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null) : null;
+        return responds ? RemotingCommand.createResponseCommand(codeHere, null) : null;
     }
 
     @Override

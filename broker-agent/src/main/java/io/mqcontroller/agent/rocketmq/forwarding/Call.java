@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
@@ -56,13 +55,8 @@ final class Call implements ClientRequest {
             return kind == RequestKind.SEND && request.getCode() != RequestCode.CONSUMER_SEND_MSG_BACK;
         }
 
-        /** RocketMQ's proxy names the topic as the producer group, and adds the client's host. */
         boolean isFromGrpcClient() {
-            return isProducersSend()
-                    && SendField.GROUP.in(request).equals(SendField.TOPIC.in(request))
-                    && SendField.PROPERTIES
-                            .in(request)
-                            .contains(MessageConst.PROPERTY_BORN_HOST + MessageDecoder.NAME_VALUE_SEPARATOR);
+            return isProducersSend() && ProxyRequests.isGrpcSend(request);
         }
 
         /** The Java remoting client has one timeout for all attempts. */

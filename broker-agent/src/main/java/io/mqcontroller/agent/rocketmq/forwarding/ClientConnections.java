@@ -138,8 +138,7 @@ public final class ClientConnections implements RequestPipeline {
         return new ClientCensus(
                 TlsSystemConfig.tlsMode == TlsMode.ENFORCING,
                 count((channel, usage) -> channel.pipeline().get(NettyRemotingServer.TLS_HANDLER_NAME) == null),
-                count((channel, usage) ->
-                        usage.isApplication() && usage.version().orElseThrow().hasFailoverBug()));
+                count((channel, usage) -> usage.isApplication() && usage.hasFailoverBug()));
     }
 
     private ClientCensus.Connections count(BiPredicate<Channel, Usage> wanted) {
@@ -195,6 +194,7 @@ public final class ClientConnections implements RequestPipeline {
         private @Nullable ClientVersion version;
         private boolean agent;
         private boolean application;
+        private boolean failoverBug;
         private @Nullable ChannelHandlerContext sender;
         private long sends;
         private long sentMs;
@@ -207,6 +207,12 @@ public final class ClientConnections implements RequestPipeline {
             int code = request.getCode();
             agent = agent || AgentRequest.isReserved(code);
             application = application || OF_APPLICATIONS.contains(code);
+            // The proxy's calls for its clients are asynchronous, so the bug does not affect them.
+            failoverBug = failoverBug || (version.hasFailoverBug() && ProxyRequests.rulesOutAProxy(request));
+        }
+
+        synchronized boolean hasFailoverBug() {
+            return failoverBug;
         }
 
         synchronized void onSend(ChannelHandlerContext client, long nowMs) {

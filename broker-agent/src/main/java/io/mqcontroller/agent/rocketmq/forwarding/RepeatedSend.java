@@ -22,7 +22,9 @@ public final class RepeatedSend {
 
     private static final String PREFIX = " _mqcRepeats=";
     private static final Pattern MARK = Pattern.compile(PREFIX + "(\\d{1,4}),(\\d{1,9}),(\\d{1,18})$");
-    private static final Set<Integer> SENDS =
+
+    /** The codes of a producer's sends. */
+    static final Set<Integer> SENDS =
             Set.of(RequestCode.SEND_MESSAGE, RequestCode.SEND_MESSAGE_V2, RequestCode.SEND_BATCH_MESSAGE);
 
     private RepeatedSend() {}

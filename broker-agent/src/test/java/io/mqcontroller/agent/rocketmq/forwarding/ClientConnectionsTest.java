@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.agent.core.health.ClientCensus;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.rocketmq.remoting.netty.AttributeKeys;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
@@ -106,6 +108,33 @@ class ClientConnectionsTest {
 
         connections.execute(client.pipeline().firstContext(), RemotingCommand.createRequestCommand(OF_AGENT, null));
         assertEquals(0, connections.census().withFailoverBug().count(), "another broker");
+    }
+
+    @Test
+    void theCensusDoesNotTakeTheProxyForAClientWithAFailoverBug() {
+        RemotingCommand heartbeat = RoutingFixture.request(RequestCode.HEART_BEAT);
+        heartbeat.setBody("{\"groupName\":\"CID_DefaultHeartBeatSyncerTopic\"}".getBytes(StandardCharsets.UTF_8));
+        Stream.of(
+                        heartbeat,
+                        RoutingFixture.request(RequestCode.POP_MESSAGE),
+                        RoutingFixture.request(
+                                RequestCode.SEND_MESSAGE_V2, "a", "g", "b", "DefaultHeartBeatSyncerTopic"),
+                        RoutingFixture.request(
+                                RequestCode.SEND_MESSAGE_V2, "a", "t", "b", "t", "i", "__BORNHOST\1host"))
+                .forEach(this::connectWithTheBug);
+        assertEquals(0, connections.census().withFailoverBug().count());
+
+        connectWithTheBug(RoutingFixture.request(RequestCode.SEND_MESSAGE_V2, "a", "t", "b", "t"));
+        assertEquals(1, connections.census().withFailoverBug().count());
+    }
+
+    private void connectWithTheBug(RemotingCommand first) {
+        first.setVersion(515);
+        connections.execute(
+                new EmbeddedChannel(new ChannelInboundHandlerAdapter())
+                        .pipeline()
+                        .firstContext(),
+                first);
     }
 
     private EmbeddedChannel connect(String host, LanguageCode language, int version) {

@@ -150,11 +150,11 @@ groups:
           description: These groups accept no writes. Run mqctl group list --troubled to list them, and mqctl group describe GROUP to see what blocks the election.{{ range query `mqcontroller_group_problem{reason=~"NO_MASTER|FAILOVER_PAUSED|ELECTION_WAITS"}` | sortByLabel "broker_name" }} http://{{ .Labels.instance }}/#/group/{{ .Labels.cluster }}/{{ .Labels.broker_name }}{{ end }}
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/BrokerGroupWithoutMaster.md'
       - alert: MessagesLost
-        expr: max by (cluster, broker_name) (mqcontroller_message_losses) > 0
+        expr: max by (cluster, broker_name) (mqcontroller_message_losses or mqcontroller_group_dropped_messages) > 0
         labels: {severity: critical}
         annotations:
           summary: Group {{ $labels.cluster }}/{{ $labels.broker_name }} lacks messages that may have been acknowledged
-          description: Keep the old master's store. Run mqctl group truncated list {{ $labels.cluster }}/{{ $labels.broker_name }} to see the loss, then resend or dismiss it.
+          description: Keep the old master's store. Run mqctl group truncated list {{ $labels.cluster }}/{{ $labels.broker_name }} to see the loss, then resend or dismiss it. If it lists none, mqctl group describe shows what a broker has dropped.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/MessagesLost.md'
       - alert: ElectionsPaused
         expr: max(mqcontroller_broker_groups_paused) > 0
@@ -279,6 +279,14 @@ groups:
           summary: Producers cannot send to {{ $labels.cluster }}/{{ $labels.broker_name }}
           description: Run mqctl group describe {{ $labels.broker_name }} to see why sends fail.
           runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/SendsFail.md'
+      - alert: DeliveriesFail
+        expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason=~"PULLS_FAIL|DELIVERIES_OVERDUE"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Messages of {{ $labels.cluster }}/{{ $labels.broker_name }} do not reach their consumers
+          description: Run mqctl group describe {{ $labels.broker_name }} to see which messages are overdue, or why pulls are rejected.
+          runbook_url: '{{ with query `up{job="mqcontroller"} == 1` | sortByLabel "instance" }}http://{{ . | first | label "instance" }}{{ else }}docs{{ end }}/runbooks/DeliveriesFail.md'
       - alert: BrokerDiskNearlyFull
         expr: max by (cluster, broker_name) (mqcontroller_group_problem{reason="DISK_NEARLY_FULL"}) > 0
         for: 5m

@@ -441,12 +441,23 @@ tests:
           - exp_labels: {severity: critical, cluster: c, broker_name: g}
             exp_annotations:
               summary: "Group c/g lacks messages that may have been acknowledged"
-              description: "Keep the old master's store. Run mqctl group truncated list c/g to see the loss, then resend or dismiss it."
+              description: "Keep the old master's store. Run mqctl group truncated list c/g to see the loss, then resend or dismiss it. If it lists none, mqctl group describe shows what a broker has dropped."
               runbook_url: "docs/runbooks/MessagesLost.md"
       - eval_time: 60m
         alertname: MessagesLost
         exp_alerts: *lost
       - eval_time: 62m
+        alertname: MessagesLost
+        exp_alerts: []
+  - name: MessagesLost fires while a broker reports dropped messages
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_dropped_messages{instance="n0", cluster="c", broker_name="g"}', values: '3 3 stale'}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: MessagesLost
+        exp_alerts: *lost
+      - eval_time: 3m
         alertname: MessagesLost
         exp_alerts: []
   - name: ElectionsPaused fires after an hour, until the pause ends
@@ -766,6 +777,31 @@ tests:
     alert_rule_test:
       - eval_time: 2m
         alertname: SendsFail
+        exp_alerts: []
+  - name: DeliveriesFail fires for overdue messages and for rejected pulls
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="DELIVERIES_OVERDUE"}', values: '1x2 stale'}
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="PULLS_FAIL"}', values: '_x5 1x5'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: DeliveriesFail
+        exp_alerts: &undelivered
+          - exp_labels: {severity: critical, cluster: C, broker_name: broker-a}
+            exp_annotations:
+              summary: "Messages of C/broker-a do not reach their consumers"
+              description: "Run mqctl group describe broker-a to see which messages are overdue, or why pulls are rejected."
+              runbook_url: "docs/runbooks/DeliveriesFail.md"
+      - eval_time: 8m
+        alertname: DeliveriesFail
+        exp_alerts: *undelivered
+  - name: DeliveriesFail ignores a short episode
+    interval: 1m
+    input_series:
+      - {series: 'mqcontroller_group_problem{instance="n0",cluster="C",broker_name="broker-a",reason="DELIVERIES_OVERDUE"}', values: '1 stale'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: DeliveriesFail
         exp_alerts: []
   - name: BrokerDiskNearlyFull fires
     interval: 1m

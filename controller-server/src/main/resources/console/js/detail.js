@@ -1,7 +1,7 @@
 import { get } from './api.js';
 import { byId, element, facts } from './dom.js';
 import { survivalOf } from './durability.js';
-import { bytes, count, duration, pauseTerms, phaseOf, set } from './format.js';
+import { bytes, count, duration, pauseTerms, phaseOf, set, time } from './format.js';
 import { historyOf } from './history.js';
 import { lagChart } from './lags.js';
 import { said, text } from './language.js';
@@ -36,16 +36,39 @@ function lagOf(replica) {
   ].filter(Boolean).join(', ');
 }
 
-/** What a replica's agent measures, as pairs of name and value. A worse problem of the group would hide it otherwise. */
-function measuredBy({ health }) {
-  if (!health) return [];
-  const sends = Object.entries(health.recentSends ?? {});
+/** The counts by outcome, or null if all are 0. */
+function counted(outcomes) {
+  const all = Object.entries(outcomes ?? {});
+  return all.some(([, n]) => n > 0) ? Object.fromEntries(all.map(([outcome, n]) => [outcome, count(n)])) : null;
+}
+
+function deliveriesOf({ recentPulls, pullFailure, overdue, dropped, retentionHold: held }) {
+  const pulls = counted(recentPulls);
+  const age = (ms) => (ms ? duration(ms) : '');
   return [
-    [text('detail.sends'), sends.some(([, n]) => n > 0)
-      ? text('detail.outcomes', Object.fromEntries(sends.map(([outcome, n]) => [outcome, count(n)])))
-      : ''],
+    [text('detail.pulls'), pulls ? text('detail.pull-outcomes', pulls) : ''],
+    [text('detail.pull-failure'), pullFailure ?? ''],
+    [text('detail.overdue-timed'), age(overdue?.timedMs)],
+    [text('detail.overdue-delayed'), age(overdue?.delayedMs)],
+    [text('detail.overdue-popped'), age(overdue?.poppedMs)],
+    [text('detail.overdue-transactional'), age(overdue?.transactionalMs)],
+    [text('detail.dropped'), dropped ? text('detail.last-drop', { n: count(dropped.count), time: time(dropped.lastWallMs), why: dropped.last }) : ''],
+    [text('detail.held'), held ? text('detail.held-for', { bytes: bytes(held.bytes), cause: held.cause }) : ''],
+    [text('detail.held-until'), held?.untilWallMs ? time(held.untilWallMs) : ''],
+  ];
+}
+
+/** What a replica's agent measures, as pairs of name and value. A worse problem of the group would hide it otherwise. */
+function measuredBy({ health, clockSkewMs = 0 }) {
+  if (!health) return [];
+  const sends = counted(health.recentSends);
+  return [
+    [text('detail.sends'), sends ? text('detail.outcomes', sends) : ''],
     [text('detail.send-failure'), health.sendFailure],
-    [text('detail.sync-wait'), health.slowDisk ? duration(health.syncWaitMs) : ''],
+    ...deliveriesOf(health),
+    [text('detail.clock-ahead'), clockSkewMs > 0 ? duration(clockSkewMs) : ''],
+    [text('detail.clock-behind'), clockSkewMs < 0 ? duration(-clockSkewMs) : ''],
+[text('detail.sync-wait'), health.slowDisk ? duration(health.syncWaitMs) : ''],
     ...health.failedChecks.map(({ address, reason: why }) => [text('detail.failed-check'), `${address}: ${why}`]),
   ];
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param everySlave of groups that have had a master
  * @param alarmingLogs that are damaged, or were found to be lately
  * @param sends of at most 100 groups
+ * @param deliveries of at most 100 groups
  */
 public record AgentsView(
         int masters,
@@ -30,12 +31,13 @@ public record AgentsView(
         List<SlaveView> everySlave,
         List<LogView> alarmingLogs,
         Optional<Certificate> firstToExpire,
-        List<GroupSends> sends) {
+        List<GroupSends> sends,
+        List<GroupDeliveries> deliveries) {
     /** Names a replica, and the wall-clock time at which its TLS certificate expires. */
     public record Certificate(GroupKey group, BrokerId id, long expiryMs) {}
 
     public static final AgentsView NONE =
-            new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of(), Optional.empty(), List.of());
+            new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of(), Optional.empty(), List.of(), List.of());
 
     public AgentsView {
         everySlave = List.copyOf(everySlave);

@@ -141,6 +141,7 @@ public record GroupAssessment(
             found.add(new Finding(Reason.MESSAGES_LOST, those(id -> group.losses().stream()
                     .anyMatch(loss -> loss.isOpen() && loss.replica().equals(id)))));
         }
+        health().drops().ifPresent(found::add);
         if (paused) {
             found.add(new Finding(Reason.ELECTIONS_PAUSED, List.of()));
         }

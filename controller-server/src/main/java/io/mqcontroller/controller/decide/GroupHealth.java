@@ -8,11 +8,13 @@ import io.mqcontroller.controller.state.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Judges by what the agents measure whether a group's sends succeed, and which slaves would fail as master. */
+/** Judges by what the agents measure whether a group's sends and deliveries succeed, and which slaves would fail as master. */
 @NullMarked
 public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> facts) {
     /** On equal disks a master waits up to twice as long, because a write may arrive during a sync. */
@@ -21,6 +23,9 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
     /** A single replica that cannot reach the master may be partitioned itself. */
     private static final int MIN_WITNESSES = 2;
 
+    /** Far above what synchronized clocks and an uncorrected network delay differ by. */
+    public static final long MAX_CLOCK_SKEW_MS = 5_000;
+
     /** Why the slave would fail as master. Only members count as witnesses: another replica may be partitioned itself. */
     public Optional<String> whyUnready(BrokerId id) {
         HealthFacts own = facts.apply(id);
@@ -28,6 +33,12 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
             return Optional.empty();
         } else if (own.readOnly() && !members().map(facts).allMatch(HealthFacts::readOnly)) {
             return Optional.of(readOnly(id));
+        } else if (own.deliveries().writeOnly()
+                && !members().allMatch(other -> facts.apply(other).deliveries().writeOnly())) {
+            return Optional.of(writeOnly(id));
+        } else if (clockSkewMs(id).isPresent()
+                && members().anyMatch(other -> clockSkewMs(other).isEmpty())) {
+            return wrongClock(id);
         } else if (own.slowDisk() && members().anyMatch(other -> isMuchFaster(other, id))) {
             return Optional.of(slowDisk(id));
         } else if (own.noRoute()
@@ -43,8 +54,64 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
                 < facts.apply(than).syncWaitMs().orElse(0) / MUCH_SLOWER;
     }
 
+    /**
+     * By how much the replica's clock is ahead of a replica's that is at least as credible; empty if none differs that much. The leader's
+     * clock only adds a vote, which decides in a group of two. It accuses no replica, because it may be the wrong one.
+     */
+    public OptionalLong clockSkewMs(BrokerId id) {
+        OptionalLong own = facts.apply(id).clockOffsetMs();
+        if (own.isEmpty()) {
+            return own;
+        }
+        long ownMs = own.getAsLong();
+        long[] offsets = replicas()
+                .flatMapToLong(other -> facts.apply(other).clockOffsetMs().stream())
+                .toArray();
+        return LongStream.of(offsets)
+                .filter(otherMs -> !agree(ownMs, otherMs) && votes(otherMs, offsets) >= votes(ownMs, offsets))
+                .map(otherMs -> ownMs - otherMs)
+                .findFirst();
+    }
+
+    private static long votes(long offsetMs, long[] ofReplicas) {
+        return LongStream.concat(LongStream.of(ofReplicas), LongStream.of(0))
+                .filter(otherMs -> agree(offsetMs, otherMs))
+                .count();
+    }
+
+    private static boolean agree(long offsetMs, long otherMs) {
+        return Math.abs(offsetMs - otherMs) <= MAX_CLOCK_SKEW_MS;
+    }
+
+    private Optional<String> wrongClock(BrokerId id) {
+        return clockSkewMs(id).stream()
+                .mapToObj(skewMs ->
+                        "the clock of replica " + id + " is " + (skewMs > 0 ? "ahead of" : "behind") + " the others'")
+                .findFirst();
+    }
+
+    /** Counts also while the group has no master. */
+    Optional<Finding> drops() {
+        List<BrokerId> dropping = replicas()
+                .filter(id -> facts.apply(id).deliveries().dropped().isPresent())
+                .toList();
+        return dropping.stream()
+                .flatMap(id -> facts.apply(id).deliveries().dropped().stream())
+                .findFirst()
+                .map(detail -> new Finding(Reason.MESSAGES_DROPPED, dropping, detail));
+    }
+
+    private void addDeliveryProblems(List<Finding> found, BrokerId master) {
+        HealthFacts.Deliveries own = facts.apply(master).deliveries();
+        // Consumers stop pulling once the routes show the permission, so there may be no rejections to count.
+        (own.writeOnly() ? Optional.of(writeOnly(master)) : own.pullFailure())
+                .ifPresent(detail -> found.add(new Finding(Reason.PULLS_FAIL, List.of(master), detail)));
+        own.overdue().ifPresent(detail -> found.add(new Finding(Reason.DELIVERIES_OVERDUE, List.of(master), detail)));
+    }
+
     List<Finding> problems() {
         List<Finding> found = new ArrayList<>();
+        group.master().ifPresent(master -> addDeliveryProblems(found, master));
         replicas()
                 .filter(this::failsMostSends)
                 .findFirst()
@@ -83,9 +150,11 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
     /** The failed checks of the replica's agent. */
     private List<String> warnings(BrokerId id) {
         HealthFacts own = facts.apply(id);
-        return Stream.concat(
+        return Stream.of(
                         own.failedChecks().stream().map(check -> check.text(id)),
-                        own.slowDisk() ? Stream.of(slowDisk(id)) : Stream.empty())
+                        Stream.of(slowDisk(id)).filter(any -> own.slowDisk()),
+                        wrongClock(id).stream())
+                .flatMap(texts -> texts)
                 .toList();
     }
 
@@ -117,6 +186,10 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
     /** The obstacle of a slave that an operator has closed for writes. */
     public static String readOnly(BrokerId id) {
         return "the brokerPermission of replica " + id + " forbids writes";
+    }
+
+    private static String writeOnly(BrokerId id) {
+        return "the brokerPermission of replica " + id + " forbids reads";
     }
 
     private static String slowDisk(BrokerId id) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param syncWaitMs the longest that its commit log has recently waited for a sync; empty if it does not report that
  * @param noRoute whether the check of each name server fails
+ * @param clockOffsetMs by how much its clock is ahead of the leader's; empty if that is not known
  */
 @NullMarked
 public record HealthFacts(
@@ -19,13 +20,32 @@ public record HealthFacts(
         boolean slowDisk,
         boolean readOnly,
         List<Check> failedChecks,
-        boolean noRoute) {
+        boolean noRoute,
+        Deliveries deliveries,
+        OptionalLong clockOffsetMs) {
     /** Of an unmodified broker or an older agent. */
-    public static final HealthFacts UNKNOWN =
-            new HealthFacts(new Sends(0, 0, false, ""), OptionalLong.empty(), false, false, List.of(), false);
+    public static final HealthFacts UNKNOWN = new HealthFacts(
+            new Sends(0, 0, false, ""),
+            OptionalLong.empty(),
+            false,
+            false,
+            List.of(),
+            false,
+            Deliveries.NONE,
+            OptionalLong.empty());
 
     /** Summarizes the sends of the last 10 s. */
     public record Sends(long acknowledged, long failed, boolean failing, String lastFailure) {}
+
+    /**
+     * Says what keeps messages from their consumers. Each text is empty if there is no such problem.
+     *
+     * @param writeOnly whether its {@code brokerPermission} forbids reads
+     */
+    public record Deliveries(
+            boolean writeOnly, Optional<String> pullFailure, Optional<String> overdue, Optional<String> dropped) {
+        static final Deliveries NONE = new Deliveries(false, Optional.empty(), Optional.empty(), Optional.empty());
+    }
 
     /**
      * Says why an address could not be used.

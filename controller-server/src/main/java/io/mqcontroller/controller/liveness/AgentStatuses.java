@@ -3,6 +3,7 @@ package io.mqcontroller.controller.liveness;
 import io.mqcontroller.controller.api.AgentRole;
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerService.AgentHeartbeat;
+import io.mqcontroller.controller.api.GroupDeliveries;
 import io.mqcontroller.controller.api.GroupSends;
 import io.mqcontroller.controller.api.LogView;
 import io.mqcontroller.controller.api.SlaveLag;
@@ -15,6 +16,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.StoreCondition;
 import io.mqcontroller.proto.controller.AgentStatus;
+import io.mqcontroller.proto.controller.ClockReading;
 import io.mqcontroller.proto.controller.LogComparison;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaHealth;
@@ -43,12 +45,16 @@ public final class AgentStatuses {
 
         private long leaseRemainingMs;
 
-        /** Without the lease, which differs in each heartbeat. */
+        /** Without the lease and the clock, which differ in each heartbeat. */
         private AgentStatus status = AgentStatus.getDefaultInstance();
 
         private boolean knowsHandOver;
         private long registeredMs;
         private String unfit = "";
+        private final ReplicaClock clock = new ReplicaClock();
+
+        /** Whether the clock of another replica differed at the newest heartbeat. */
+        private boolean clocksDiffer;
 
         private void take(AgentHeartbeat heartbeat) {
             role = heartbeat.role();
@@ -57,7 +63,10 @@ public final class AgentStatuses {
             leaseRemainingMs = heartbeat.status().getLeaseRemainingMs();
             status = newer(
                     status,
-                    heartbeat.status().toBuilder().clearLeaseRemainingMs().build());
+                    heartbeat.status().toBuilder()
+                            .clearLeaseRemainingMs()
+                            .clearClock()
+                            .build());
             registeredMs = heartbeat.registeredMs();
             knowsHandOver = heartbeat.handOver().known();
             unfit = newer(unfit, heartbeat.unfit());
@@ -76,10 +85,13 @@ public final class AgentStatuses {
     /** For how long a repaired corruption raises an alert: its cause may still be there. */
     private static final long DIFFERENCE_SHOWN_MS = 3_600_000;
 
-    private static final int MAX_GROUPS_WITH_SENDS = 100;
+    private static final int MAX_MEASURED_GROUPS = 100;
 
     private final Map<ReplicaKey, Said> agents = new HashMap<>();
     private final StartingBrokers starting = new StartingBrokers();
+
+    /** What the leader's wall clock showed when its monotonic clock was 0. */
+    private long leaderOriginMs;
 
     public StartingBrokers starting() {
         return starting;
@@ -100,6 +112,25 @@ public final class AgentStatuses {
         long more = fencings >= before ? fencings - before : fencings;
         said.take(heartbeat);
         return more;
+    }
+
+    /** Compares the sender's clock with the other replicas', after {@link #take}. */
+    public void takeClock(BrokerGroup group, AgentHeartbeat heartbeat, LoopClock leader) {
+        Said said = agents.get(new ReplicaKey(group.key(), heartbeat.id()));
+        if (!heartbeat.status().hasClock()) {
+            said.clock.forget();
+            said.clocksDiffer = false;
+            return;
+        }
+        long arrivedMs = leader.toMonotonic(leader.nowMs());
+        leaderOriginMs = leader.wallMs() - arrivedMs;
+        ClockReading reading = heartbeat.status().getClock();
+        said.clock.observe(reading.getWallMs(), reading.getMonotonicMs(), arrivedMs);
+        said.clocksDiffer = false;
+        for (BrokerId id : group.replicas().keySet()) {
+            Said other = agents.get(new ReplicaKey(group.key(), id));
+            said.clocksDiffer |= other != null && said.clock.differsFrom(other.clock);
+        }
     }
 
     /** The newest status of the replica's agent. */
@@ -193,21 +224,41 @@ public final class AgentStatuses {
                                 check.getAddress(),
                                 check.getReason()))
                         .toList(),
-                health.getNoRoute());
+                health.getNoRoute(),
+                deliveriesOf(health),
+                said.clock.offsetFrom(leaderOriginMs));
     }
 
-    private static boolean hasFindings(ReplicaHealth health) {
+    /** The texts name no age, because a problem's words must not change while nothing happens. */
+    private static HealthFacts.Deliveries deliveriesOf(ReplicaHealth health) {
+        return new HealthFacts.Deliveries(
+                health.getWriteOnly(),
+                health.getPullsFail() ? Optional.of(health.getPullFailure()) : Optional.empty(),
+                health.getDeliveriesOverdue()
+                        ? Optional.of(
+                                "the oldest is a " + GroupDeliveries.mostOverdue(health.getOverdue()) + " message")
+                        : Optional.empty(),
+                health.hasDropped() ? Optional.of(health.getDropped().getLast()) : Optional.empty());
+    }
+
+    private static boolean hasFindings(Said said) {
+        ReplicaHealth health = said.status.getHealth();
         return health.getSendsFail()
                 || health.getSlowDisk()
                 || health.getReadOnly()
-                || health.getFailedChecksCount() > 0;
+                || health.getFailedChecksCount() > 0
+                || health.getWriteOnly()
+                || health.getPullsFail()
+                || health.getDeliveriesOverdue()
+                || health.hasDropped()
+                || said.clocksDiffer;
     }
 
     /** Whether the slave would fail as master. Cheap unless an agent of the group has found something. */
     public boolean isUnready(BrokerGroup group, BrokerId id) {
         for (BrokerId other : group.replicas().keySet()) {
             Said said = agents.get(new ReplicaKey(group.key(), other));
-            if (said != null && hasFindings(said.status.getHealth())) {
+            if (said != null && hasFindings(said)) {
                 return new GroupHealth(group, replica -> healthOf(group, replica))
                         .whyUnready(id)
                         .isPresent();
@@ -235,7 +286,7 @@ public final class AgentStatuses {
                 || (said.status.getDurability().getMinInSyncReplicas()
                                 < Math.max(2, group.replicas().size())
                         && !isLogDamaged(said.status)
-                        && !hasFindings(said.status.getHealth())
+                        && !hasFindings(said)
                         && said.store().equals(StoreCondition.HEALTHY)
                         && (!group.isMaster(id) || said.writableEpoch == group.masterEpoch()));
     }
@@ -291,7 +342,8 @@ public final class AgentStatuses {
                 slaves,
                 alarmingLogs,
                 firstToExpire(),
-                recentSends());
+                recentSends(),
+                deliveries());
     }
 
     /** The lag of a slave that is copying is expected, and would hide that of the others. */
@@ -313,7 +365,17 @@ public final class AgentStatuses {
         return sums.entrySet().stream()
                 .map(sum -> new GroupSends(sum.getKey(), sum.getValue()))
                 .sorted(GroupSends.BY_INTEREST)
-                .limit(MAX_GROUPS_WITH_SENDS)
+                .limit(MAX_MEASURED_GROUPS)
+                .toList();
+    }
+
+    private List<GroupDeliveries> deliveries() {
+        Map<GroupKey, GroupDeliveries> sums = new HashMap<>();
+        agents.forEach((key, said) -> GroupDeliveries.of(key.group(), said.status.getHealth())
+                .ifPresent(one -> sums.merge(key.group(), one, GroupDeliveries::plus)));
+        return sums.values().stream()
+                .sorted(GroupDeliveries.BY_INTEREST)
+                .limit(MAX_MEASURED_GROUPS)
                 .toList();
     }
 

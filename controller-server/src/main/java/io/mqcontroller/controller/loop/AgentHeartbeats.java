@@ -197,6 +197,7 @@ final class AgentHeartbeats {
         liveness.setZone(replica, heartbeat.status().getZone());
         elections.causes().failedSends().onFailed(key, statuses.newlyFailedSends(replica, heartbeat), clock.nowMs());
         observer.onAgentHeartbeat(statuses.take(replica, heartbeat));
+        statuses.takeClock(group.get(), heartbeat, clock);
         liveness.setUnready(replica, statuses.isUnready(group.get(), heartbeat.id()));
         return Optional.empty();
     }

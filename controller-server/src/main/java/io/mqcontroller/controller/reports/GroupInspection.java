@@ -284,6 +284,7 @@ public final class GroupInspection {
         life.through().forEach(node -> message.addHeardThrough(node.value()));
         agents.roleOf(key).ifPresent(role -> message.setRole(AgentRole.valueOf(role.name())));
         agents.of(key).ifPresent(status -> addStatus(message, status));
+        assessment.health().clockSkewMs(id).ifPresent(message::setClockSkewMs);
         if (!report.alive()) {
             message.clearWork();
             agents.starting()

@@ -76,6 +76,9 @@ final class ProblemSentence {
         return switch (effect) {
             case NO_WRITES -> single ? "accepts no writes" : "accept no writes";
             case FAILING_SENDS -> single ? "has failing sends" : "have failing sends";
+            case FAILING_DELIVERIES -> single ? "has failing deliveries" : "have failing deliveries";
+            case DROPPED_MESSAGES ->
+                single ? "has dropped acknowledged messages" : "have dropped acknowledged messages";
             case FAILED_CHECK -> single ? "fails a background check" : "fail a background check";
             case LOST_MESSAGES ->
                 (single ? "has lost " : "have lost ") + lost(affected) + " that may have been acknowledged";

@@ -102,6 +102,9 @@ final class ProblemWords {
             case FAILOVER_PAUSED -> "has no live master, so it accepts no writes: " + paused();
             case ELECTIONS_PAUSED -> "accepts writes, but would not fail over: " + paused();
             case MESSAGES_LOST -> "has lost messages: " + losses();
+            case MESSAGES_DROPPED -> "has dropped acknowledged messages, on " + ids(mentioned);
+            case PULLS_FAIL -> "rejects most pulls and pops, on its master " + master();
+            case DELIVERIES_OVERDUE -> "has overdue deliveries, on its master " + master();
             case MASTER_NOT_CONFIRMED ->
                 "may not be accepting writes: its recorded master " + master()
                         + " does not report that it accepts them under masterEpoch " + group.masterEpoch();
@@ -311,6 +314,9 @@ final class ProblemWords {
                     MASTER_READ_ONLY,
                     SENDS_FAIL,
                     NO_ROUTE,
+                    PULLS_FAIL,
+                    DELIVERIES_OVERDUE,
+                    MESSAGES_DROPPED,
                     CHECK_FAILED -> {
                 // Passes, or the first step says what is in the way.
             }
@@ -370,7 +376,8 @@ final class ProblemWords {
             case MASTER_NOT_CONFIRMED -> "MasterNotConfirmed";
             case TOO_FEW_IN_SYNC, TOO_FEW_AFTER_FAILOVER -> "TooFewInSyncReplicas";
             case IDENTITY_CONFLICT -> "BrokerIdentityConflict";
-            case MESSAGES_LOST -> "MessagesLost";
+            case MESSAGES_LOST, MESSAGES_DROPPED -> "MessagesLost";
+            case PULLS_FAIL, DELIVERIES_OVERDUE -> "DeliveriesFail";
             case FAILOVER_PAUSED, ELECTIONS_PAUSED -> "ElectionsPaused";
             case REPLICA_UNFIT -> "SlaveUnfit";
             case MASTER_READ_ONLY, SENDS_FAIL, NO_ROUTE, CHECK_FAILED -> "SendsFail";

@@ -76,7 +76,9 @@ public record GroupProblem(
     public enum Effect {
         NO_WRITES(Severity.CRITICAL),
         FAILING_SENDS(Severity.CRITICAL),
+        FAILING_DELIVERIES(Severity.CRITICAL),
         LOST_MESSAGES(Severity.CRITICAL),
+        DROPPED_MESSAGES(Severity.CRITICAL),
         NO_FIRST_MASTER(Severity.WARNING),
         DAMAGED_LOG(Severity.WARNING),
         LOW_DISK_SPACE(Severity.WARNING),
@@ -118,8 +120,14 @@ public record GroupProblem(
         SENDS_FAIL(Effect.FAILING_SENDS),
         /** No name server gives producers a writable route to its master, or the master's address cannot be used. */
         NO_ROUTE(Effect.FAILING_SENDS),
+        /** Its master rejects most valid pulls and pops, or its {@code brokerPermission} forbids them. */
+        PULLS_FAIL(Effect.FAILING_DELIVERIES),
+        /** Its master has not delivered a timed, delayed or popped message, or checked a transaction, long after that was due. */
+        DELIVERIES_OVERDUE(Effect.FAILING_DELIVERIES),
         /** It has an open loss of messages that may have been acknowledged. */
         MESSAGES_LOST(Effect.LOST_MESSAGES),
+        /** A replica has recently given up pending messages that were acknowledged. */
+        MESSAGES_DROPPED(Effect.DROPPED_MESSAGES),
         /** It has never had a master. */
         FIRST_ELECTION_WAITS(Effect.NO_FIRST_MASTER),
         /** The log of a replica holds damaged data. */
@@ -143,7 +151,7 @@ public record GroupProblem(
         REPLICA_NOT_IN_SYNC(Effect.NOT_WHOLE),
         /** A slave in the SyncStateSet is unfit or lacks unconsumed messages, and others could take over. */
         REPLICA_UNFIT(Effect.NOT_WHOLE),
-        /** An agent cannot use a name server or another replica, or its disk is slow. */
+        /** An agent cannot use a name server or another replica, its disk is slow, or its clock differs. */
         CHECK_FAILED(Effect.FAILED_CHECK);
 
         private final Effect effect;
@@ -154,7 +162,7 @@ public record GroupProblem(
 
         /** Whether the reason describes the replicas, unlike a loss or a pause. */
         public boolean isOfReplicas() {
-            return this != MESSAGES_LOST && this != ELECTIONS_PAUSED;
+            return this != MESSAGES_LOST && this != MESSAGES_DROPPED && this != ELECTIONS_PAUSED;
         }
 
         public Effect effect() {

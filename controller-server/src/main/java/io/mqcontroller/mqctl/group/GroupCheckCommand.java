@@ -124,7 +124,8 @@ public final class GroupCheckCommand extends SessionCommand {
                 new ArrayList<>(new GroupCheck(maxAge, maxBehind, false).troublesOf(group, replica -> true));
         // These do not hold up a roll or a rebuild, which may be their remedy, or the reason for a closed route.
         GroupProblem problem = GroupReports.replicaProblem(group);
-        if (List.of("SENDS_FAIL", "NO_ROUTE", GroupCheck.READ_ONLY).contains(problem.getCode())) {
+        if (List.of("SENDS_FAIL", "NO_ROUTE", "PULLS_FAIL", "DELIVERIES_OVERDUE", GroupCheck.READ_ONLY)
+                .contains(problem.getCode())) {
             troubles.add("the group " + GroupReports.withoutName(group, problem));
         }
         return troubles;

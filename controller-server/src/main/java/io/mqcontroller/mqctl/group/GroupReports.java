@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 public final class GroupReports {
     /** The problems that say nothing against a replica. */
     private static final Set<String> NOT_DEGRADING =
-            Set.of("MESSAGES_LOST", "ELECTIONS_PAUSED", "ONE_REPLICA", "DISK_NEARLY_FULL");
+            Set.of("MESSAGES_LOST", "MESSAGES_DROPPED", "ELECTIONS_PAUSED", "ONE_REPLICA", "DISK_NEARLY_FULL");
 
     private GroupReports() {}
 
@@ -149,9 +149,9 @@ public final class GroupReports {
         if (state == State.NO_MASTER && hasLiveMaster(group)) {
             return new Cell("no writes", state.text(), Tone.BAD);
         }
-        return state == State.OK && Loss.recordedIn(group).stream().anyMatch(Loss::isOpen)
-                ? new Cell("lost messages", state.text(), Tone.BAD)
-                : state.cell();
+        boolean lost = Loss.recordedIn(group).stream().anyMatch(Loss::isOpen)
+                || group.getAssessment().getProblemsList().contains("MESSAGES_DROPPED");
+        return state == State.OK && lost ? new Cell("lost messages", state.text(), Tone.BAD) : state.cell();
     }
 
     /** Without its name, which stands in the same row. */

@@ -210,8 +210,8 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
 
     private boolean allTakeWrites() {
         return problems()
-                .map(problems ->
-                        problems.getCritical() == 0 || problems.getCode().equals("LOST_MESSAGES"))
+                .map(problems -> problems.getCritical() == 0
+                        || List.of("LOST_MESSAGES", "DROPPED_MESSAGES").contains(problems.getCode()))
                 .orElse(true);
     }
 

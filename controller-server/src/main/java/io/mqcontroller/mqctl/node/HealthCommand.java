@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "health",
         description = {
-            "Checks that the controllers are healthy and that every group accepts writes.",
+            "Checks that the controllers are healthy and that every group accepts writes and delivers messages.",
             "Exit codes: 0 ok, 1 degraded (there is a leader, but a controller or a group has a problem), 2"
                     + " down (no leader), 64 usage error."
         })

@@ -59,7 +59,7 @@ final class DetailsJson {
 
     private static final JsonView<ReplicaDetails> REPLICA = JsonView.of(ReplicaDetails.getDefaultInstance())
             .rename("brokerId", "id")
-            .absentIfEmpty("health")
+            .absentIfEmpty("health", "clockSkewMs")
             .rename("durability", "settings")
             .set("settings", replica -> SETTINGS.fields(replica.getDurability()))
             .set("settingWarnings", replica -> replica.getDurability().getWarningsList())

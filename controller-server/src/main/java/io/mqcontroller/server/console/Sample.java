@@ -4,6 +4,7 @@ import io.mqcontroller.controller.api.ControllerView;
 import io.mqcontroller.controller.reports.BrokersReport;
 import io.mqcontroller.controller.state.GroupProblem.Effect;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A data point of the console's charts.
@@ -28,10 +29,11 @@ record Sample(long atWallMs, int groupsWithoutMaster, int replicasDead, long lag
                 leading ? view.agents().longestLagMs() : -1);
     }
 
-    /** Failing sends are critical too, but such a group has a master. */
+    /** Failing sends or deliveries and dropped messages are critical too, but such a group has a master. */
     private static int withoutMaster(BrokersReport report) {
         long failing = report.problems().groups().values().stream()
-                .filter(problem -> problem.reason().effect() == Effect.FAILING_SENDS)
+                .map(problem -> problem.reason().effect())
+                .filter(Set.of(Effect.FAILING_SENDS, Effect.FAILING_DELIVERIES, Effect.DROPPED_MESSAGES)::contains)
                 .count();
         return report.problems().summary().getCritical() - (int) failing;
     }

@@ -32,6 +32,7 @@ final class StatusBounds {
                 .clearSlaves()
                 .clearLogComparison()
                 .clearHealth()
+                .clearClock()
                 .build();
         if (!steady.equals(lastSteady)) {
             lastSteady = steady;
@@ -42,6 +43,11 @@ final class StatusBounds {
         status.getSlavesList().forEach(slave -> bounded.addSlaves((SlaveStatus) bound(slave)));
         if (status.hasLogComparison()) {
             bounded.setLogComparison((LogComparison) bound(status.getLogComparison()));
+        }
+        if (status.hasClock()) {
+            bounded.getClockBuilder()
+                    .setWallMs(status.getClock().getWallMs())
+                    .setMonotonicMs(status.getClock().getMonotonicMs());
         }
         if (status.hasHealth()) {
             if (!status.getHealth().equals(lastHealth)) {

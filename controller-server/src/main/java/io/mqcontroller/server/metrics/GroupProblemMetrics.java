@@ -50,6 +50,7 @@ public final class GroupProblemMetrics {
                 now -> flapping(now.get()));
         new MessageLossMetrics(metrics, view);
         new SendMetrics(metrics, view);
+        DeliveryMetrics.register(metrics, view);
         metrics.beforeEachPage(this::refresh);
     }
 

@@ -22,6 +22,7 @@ import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.SlaveStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /** Simulated brokers with agents: they send two heartbeats a second, and take the role that the controller records. */
@@ -76,6 +77,12 @@ final class Agents {
         /** masterEpoch that it reports; -1: the recorded one, if it is master. */
         int claimedEpoch = -1;
 
+        /** By how much its wall clock is ahead of the leader's; empty: it reports no clock. */
+        OptionalLong clockOffsetMs = OptionalLong.empty();
+
+        /** For how long its heartbeats have been on their way. */
+        long delayMs;
+
         Agent(Broker broker) {
             this.broker = broker;
         }
@@ -128,13 +135,21 @@ final class Agents {
                     learner,
                     resigns,
                     unfit,
-                    status,
+                    statusWithClock(),
                     handOver,
                     registeredMs,
                     masterGone,
                     candidacy,
                     known,
                     new ConnectionId(broker.connection));
+        }
+
+        private AgentStatus statusWithClock() {
+            AgentStatus.Builder now = status.toBuilder();
+            clockOffsetMs.ifPresent(offsetMs -> now.getClockBuilder()
+                    .setWallMs(h.nowMs - delayMs + offsetMs)
+                    .setMonotonicMs(h.nowMs - delayMs + 1_000_000 * broker.id));
+            return now.build();
         }
 
         Answer<LeaseAnswer> beat() {

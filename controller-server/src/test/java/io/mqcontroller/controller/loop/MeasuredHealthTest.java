@@ -8,11 +8,16 @@ import io.mqcontroller.controller.api.HandOverReport;
 import io.mqcontroller.controller.history.HistoryEvent;
 import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.AckRule;
+import io.mqcontroller.proto.controller.DroppedMessages;
 import io.mqcontroller.proto.controller.FailedAddress;
+import io.mqcontroller.proto.controller.HeldFiles;
+import io.mqcontroller.proto.controller.OverdueAges;
+import io.mqcontroller.proto.controller.PullCounts;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,5 +217,153 @@ class MeasuredHealthTest {
     void healthWarnsIfAFailoverWouldFail() {
         report(healthy().setReadOnly(true), two, three);
         ctl.expect(0, "health", "take over");
+    }
+
+    private ReplicaHealth.Builder overdue(long delayedMs, boolean isProblem) {
+        return healthy()
+                .setOverdue(OverdueAges.newBuilder().setPoppedMs(3_000).setDelayedMs(delayedMs))
+                .setDeliveriesOverdue(isProblem);
+    }
+
+    @Test
+    void overdueDeliveriesAreCriticalAndChangeNoMaster() {
+        report(overdue(5_000, false), one);
+        ctl.expect(0, "group describe g", "C/g is ok", "have been waiting: delayed 5");
+
+        report(overdue(40_000, true), one);
+        ctl.expect(1, "health", "has failing deliveries");
+        ctl.expect(1, "group check g", "has overdue deliveries");
+        ctl.expect(0, "group describe g", "the oldest is a delayed message", "delayed 40", "DeliveriesFail");
+        ctl.expect(0, "group describe g -o json", "DELIVERIES_OVERDUE", "delayedMs", "40000");
+        ctl.expect(0, "group switchover g --to 2 --dry-run");
+        expectMaster(one);
+
+        report(healthy(), one);
+        ctl.expect(0, "health");
+    }
+
+    @Test
+    void onlyTheMastersRejectedPullsCount() {
+        ReplicaHealth.Builder rejecting = healthy()
+                .setRecentPulls(
+                        PullCounts.newBuilder().setServed(1).setRejected(3).setInvalid(9))
+                .setPullsFail(true)
+                .setPullFailure("a new cause");
+        report(rejecting, two);
+        ctl.expect(0, "health");
+
+        report(rejecting, one);
+        ctl.expect(1, "health", "has failing deliveries");
+        ctl.expect(0, "group describe g", "rejects most pulls and pops", "75% of the valid ones", "a new cause");
+    }
+
+    @Test
+    void aWriteOnlyReplicaIsTheLastChoiceAndCriticalAsMasterWithoutAnyPull() {
+        report(healthy().setWriteOnly(true), two);
+        ctl.expect(0, "health");
+
+        one.kill();
+        expectMaster(three);
+        report(healthy().setWriteOnly(true), three);
+        ctl.expect(0, "group describe g -o json", "PULLS_FAIL");
+    }
+
+    @Test
+    void droppedMessagesAreALossThatOutlastsTheRoleAndHidesNoOtherProblem() {
+        report(healthy().setDropped(DroppedMessages.newBuilder().setCount(3).setLast("it is unreadable")), two);
+
+        ctl.expect(0, "health", "has dropped acknowledged messages");
+        ctl.expect(0, "group list", "has dropped acknowledged messages");
+        ctl.expect(0, "group describe g", "replica 2 has dropped 3 messages", "it is unreadable", "MessagesLost");
+        ctl.expect(0, "group check g");
+
+        three.kill();
+        agents.pass(5_000);
+        ctl.expect(0, "group describe g", "has dropped acknowledged messages", "replica 3 is down");
+    }
+
+    @Test
+    void heldFilesAreShownAndAreNoProblem() {
+        HeldFiles.Builder held = HeldFiles.newBuilder()
+                .setCause("a timed message")
+                .setBytes(1 << 30)
+                .setUntilWallMs(1);
+        report(healthy().setRetentionHold(held), one);
+
+        ctl.expect(0, "group describe g", "C/g is ok", "expired commit log files for a timed message, until 19");
+    }
+
+    private void setClocks(long... offsetsMs) {
+        for (int i = 0; i < offsetsMs.length; i++) {
+            agents.all.get(i).clockOffsetMs = OptionalLong.of(offsetsMs[i]);
+        }
+        agents.pass(4_000);
+    }
+
+    @Test
+    void aSlaveWithAnotherClockIsReportedAndTheLastChoice() {
+        setClocks(0, 28_800_000, 1_000);
+        ctl.expect(0, "health");
+        ctl.expect(0, "group describe g", "the clock of replica 2 is ahead of the others'", "as a last resort");
+
+        one.kill();
+        expectMaster(three);
+    }
+
+    @Test
+    void aCorrectedClockCountsFromTheNextHeartbeat() {
+        setClocks(0, 28_800_000, 0);
+        two.clockOffsetMs = OptionalLong.of(0);
+        agents.pass(Agents.BEAT_MS);
+
+        ctl.expect(0, "group switchover g --to 2 --dry-run");
+    }
+
+    @Test
+    void theLeadersClockDecidesBetweenTwoReplicasAndTheLastOneIsStillElected() {
+        three.kill();
+        setClocks(0, -60_000);
+        agents.inSync("g", 1, 2);
+        ctl.expect(0, "group describe g", "the clock of replica 2 is behind the others'");
+
+        one.kill();
+        expectMaster(two);
+    }
+
+    @Test
+    void aMasterWithAnotherClockIsReportedAndKeepsItsRole() {
+        setClocks(60_000, 0, 0);
+
+        ctl.expect(0, "group describe g", "a background check fails: the clock of replica 1 is ahead");
+        ctl.expect(0, "group switchover g --to 2 --dry-run");
+        expectMaster(one);
+    }
+
+    @Test
+    void theLeadersClockAloneAccusesNoReplica() {
+        setClocks(60_000);
+        ctl.expect(0, "group describe g", "C/g is ok");
+
+        setClocks(60_000, 60_000, 60_000);
+        ctl.expect(0, "group describe g", "C/g is ok");
+    }
+
+    @Test
+    void ifAllClocksDifferAllAreReportedAndNoneRanksLower() {
+        setClocks(60_000, 120_000, 180_000);
+
+        ctl.expect(0, "group describe g", "the clock of replica 1", "the clock of replica 3");
+        ctl.expect(0, "group switchover g --to 2 --dry-run");
+    }
+
+    @Test
+    void delayedHeartbeatsAreNoWrongClock() {
+        setClocks(0, 0, 0);
+        while (two.delayMs < 20_000) {
+            two.delayMs += Agents.BEAT_MS;
+            agents.pass(Agents.BEAT_MS);
+        }
+
+        ctl.expect(0, "group describe g", "C/g is ok");
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.api.GroupDeliveries;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.api.GroupSends;
 import io.mqcontroller.controller.api.LogView;
@@ -19,6 +20,9 @@ import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
+import io.mqcontroller.proto.controller.HeldFiles;
+import io.mqcontroller.proto.controller.OverdueAges;
+import io.mqcontroller.proto.controller.PullCounts;
 import io.mqcontroller.proto.controller.SendCounts;
 import io.mqcontroller.raft.core.Configuration;
 import io.mqcontroller.raft.core.LogPosition;
@@ -161,7 +165,13 @@ class AlarmRulesTest {
                 List.of(new LogView(slave.group(), new BrokerId(2), 3, true)),
                 Optional.of(new AgentsView.Certificate(slave.group(), new BrokerId(2), 1)),
                 List.of(new GroupSends(
-                        slave.group(), SendCounts.newBuilder().setLate(3).build())));
+                        slave.group(), SendCounts.newBuilder().setLate(3).build())),
+                List.of(new GroupDeliveries(
+                        slave.group(),
+                        OverdueAges.getDefaultInstance(),
+                        PullCounts.getDefaultInstance(),
+                        1,
+                        HeldFiles.getDefaultInstance())));
         ControllerView view = new ControllerView(
                 ClusterMetadata.EMPTY
                         .replay(new MetadataRecord.GroupCreated(slave.group(), 1, 0, 0))

@@ -1,9 +1,11 @@
 package io.mqcontroller.server.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.controller.api.AgentsView;
 import io.mqcontroller.controller.api.ControllerView;
+import io.mqcontroller.controller.api.GroupDeliveries;
 import io.mqcontroller.controller.api.GroupProblems;
 import io.mqcontroller.controller.reports.ProblemReporter;
 import io.mqcontroller.controller.state.ClusterMetadata;
@@ -15,6 +17,7 @@ import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.MessageLoss.State;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.SampleLosses;
+import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.server.http.HttpPage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,6 +36,7 @@ class GroupProblemMetricsTest {
             .replay(new MetadataRecord.GroupCreated(GROUP, 1, 0, 0))
             .replay(new MetadataRecord.GroupCreated(new GroupKey("c", "other"), 1, 0, 0));
     private GroupProblems problems = GroupProblems.NONE;
+    private AgentsView agents = AgentsView.NONE;
     private boolean leading;
     private Metrics metrics;
 
@@ -99,6 +103,31 @@ class GroupProblemMetricsTest {
                 series("group_problem"));
     }
 
+    @Test
+    void deliveriesAreSummedOverTheReplicasAndEndWithTheirReports() {
+        ReplicaHealth.Builder slave = ReplicaHealth.newBuilder();
+        slave.getDroppedBuilder().setCount(2);
+        slave.getRetentionHoldBuilder().setBytes(4_096).setUntilWallMs(9_000);
+        ReplicaHealth.Builder master = ReplicaHealth.newBuilder();
+        master.getDroppedBuilder().setCount(1);
+        master.getOverdueBuilder().setPoppedMs(40_000);
+        master.getRecentPullsBuilder().setRejected(30);
+        GroupDeliveries both = GroupDeliveries.of(GROUP, slave.build())
+                .orElseThrow()
+                .plus(GroupDeliveries.of(GROUP, master.build()).orElseThrow());
+        agents = new AgentsView(
+                0, 0, 0, -1, 0, 0, -1, -1, List.of(), List.of(), Optional.empty(), List.of(), List.of(both));
+
+        assertTrue(series("group_overdue_seconds").contains(LABELS + ",kind=\"popped\"} 40.0"));
+        assertTrue(series("group_pull_rate").contains(LABELS + ",outcome=\"rejected\"} 3.0"));
+        assertEquals(List.of(LABELS + "} 3.0"), series("group_dropped_messages"));
+        assertEquals(List.of(LABELS + "} 4096.0"), series("group_retention_hold_bytes"));
+        assertEquals(List.of(LABELS + "} 9.0"), series("group_retention_hold_until_seconds"));
+
+        agents = AgentsView.NONE;
+        assertEquals(List.of(), series("group_dropped_messages"));
+    }
+
     private GroupProblem problem(Reason reason, Optional<GroupProblem> hidden) {
         return new GroupProblem(
                 metadata.group(GROUP).orElseThrow(),
@@ -114,7 +143,7 @@ class GroupProblemMetricsTest {
 
     private ControllerView view() {
         return new ControllerView(
-                metadata, leading, 1, Optional.empty(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, AgentsView.NONE, problems);
+                metadata, leading, 1, Optional.empty(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, agents, problems);
     }
 
     /** The labels and values of a metric. */

@@ -187,6 +187,7 @@ class MetricsTest {
                         List.of(slave(2, new SlaveLag(4_096, 3_200, 12, 0, SlaveLag.Source.CONNECTED))),
                         List.of(),
                         Optional.empty(),
+                        List.of(),
                         List.of()),
                 GroupProblems.NONE);
 
@@ -241,7 +242,8 @@ class MetricsTest {
                 0,
                 0,
                 0,
-                new AgentsView(0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty(), List.of()),
+                new AgentsView(
+                        0, 0, 0, -1, 0, 0, -1, -1, List.of(slaves), List.of(), Optional.empty(), List.of(), List.of()),
                 GroupProblems.NONE);
     }
 

@@ -70,8 +70,8 @@
       <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.29.0</version>
       <scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Apache's replication needs it. -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.20.0</version><scope>test</scope></dependency>
+    <!-- Apache's replication needs it, and its pop revival returns one of its types. -->
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.20.0</version><scope>provided</scope></dependency>
     <!-- Its epoch file needs it. -->
     <dependency><groupId>commons-collections</groupId><artifactId>commons-collections</artifactId><version>3.2.2</version><scope>test</scope></dependency>
     <!-- Its files of logs need it. -->

@@ -30,7 +30,9 @@ import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.forwarding.RoutedRocketMq;
 import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.health.Deliveries;
 import io.mqcontroller.agent.rocketmq.health.HealthMonitor;
+import io.mqcontroller.agent.rocketmq.health.RevivalReads;
 import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.CopiedFiles;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
@@ -86,6 +88,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.net.Broker2Client;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
+import org.apache.rocketmq.broker.failover.EscapeBridge;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
@@ -128,6 +131,7 @@ final class AgentAssembly {
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
     private final PeerClient peers;
+    private final Deliveries deliveries;
     private final HealthMonitor monitor;
     private final FollowerLoop keepAlive =
             new FollowerLoop("mqagent-keep-alive", "the keep-alive of other replicas", PeerKeepAlive.PERIOD_MS);
@@ -215,9 +219,12 @@ final class AgentAssembly {
                 this::onDamageFound);
         comparer = comparerOf(store);
         peers = new PeerClient(this::client);
+        deliveries = new Deliveries(broker, positions::retentionHold);
+        positions.onDrop(deliveries.drops()::add);
         monitor = new HealthMonitor(
                 broker,
                 forwarding.admission().sends(),
+                deliveries,
                 ports.connections()::census,
                 ports.connections().descriptors(),
                 admission.replicationProbe(),
@@ -350,6 +357,10 @@ final class AgentAssembly {
         return roles;
     }
 
+    EscapeBridge revivalReads() {
+        return new RevivalReads(broker, deliveries.drops());
+    }
+
     Broker2Client toClients() {
         return toClients;
     }
@@ -403,6 +414,7 @@ final class AgentAssembly {
         routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
         routing.serveResends(writes);
         routing.holdEarlyReplies(forwarding);
+        routing.countPulls(deliveries.pulls());
         routing.admit(forwarding.admission());
         // A thread's first write allocates and clears a buffer for the largest message.
         forwarding.admission().start(() -> broker.getMessageStore()

@@ -68,6 +68,7 @@ final class AgentBrokerController extends BrokerController {
             Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
         }
         parts = new AgentAssembly(this, super::getBrokerAddr, super::changeSpecialServiceStatus, launch);
+        escapeBridge = parts.revivalReads();
         return true;
     }
 

@@ -20,6 +20,7 @@ import io.mqcontroller.agent.rocketmq.forwarding.RequestAdmission;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
 import io.mqcontroller.agent.rocketmq.forwarding.WithholdingHook;
+import io.mqcontroller.agent.rocketmq.health.PullCounter;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.LogStateProcessor;
@@ -41,6 +42,7 @@ import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -117,6 +119,13 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                         forwarding::expectsClients,
                         reply -> forwarding.admission().deadlineOf(RequestKind.OTHER_WRITE, reply),
                         Clock::monotonicMs));
+    }
+
+    /** Must precede {@link #admit}, whose executors have to be the outermost. */
+    void countPulls(PullCounter pulls) {
+        register(
+                RequestKind.codesOf(Set.of(RequestKind.PULL, RequestKind.POP, RequestKind.ORDERED_POP)::contains),
+                served -> new Pair<>(served.getObject1(), pulls.around(served.getObject2())));
     }
 
     /** Needs the processors of all writes to be registered. */

@@ -158,6 +158,7 @@ public final class ControllerCodec {
                 .setLeaseRemainingMs(heartbeat.status().leaseRemainingMs())
                 .setFencings(heartbeat.status().fencings())
                 .setZone(zone);
+        status.getClockBuilder().setWallMs(System.currentTimeMillis()).setMonotonicMs(Clock.monotonicMs());
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
         replica.durability()
@@ -246,7 +247,33 @@ public final class ControllerCodec {
                 .setBrokerId(failure.brokerId())
                 .setAddress(truncated(failure.address()))
                 .setReason(truncated(failure.reason())));
+        addDeliveries(message, health.deliveries());
         return message;
+    }
+
+    private static void addDeliveries(ReplicaHealth.Builder message, HealthReport.Deliveries deliveries) {
+        SendTally pulls = deliveries.pulls().recent();
+        message.setPullsFail(deliveries.pulls().failing())
+                .setPullFailure(truncated(deliveries.pulls().lastFailure()))
+                .setWriteOnly(deliveries.writeOnly())
+                .getRecentPullsBuilder()
+                .setServed(pulls.acknowledged())
+                .setRejected(pulls.failed())
+                .setInvalid(pulls.invalid());
+        deliveries.overdue().ifPresent(ages -> message.setDeliveriesOverdue(ages.isProblem())
+                .getOverdueBuilder()
+                .setTimedMs(ages.timedMs())
+                .setDelayedMs(ages.delayedMs())
+                .setPoppedMs(ages.poppedMs())
+                .setTransactionalMs(ages.transactionalMs()));
+        deliveries.dropped().ifPresent(dropped -> message.getDroppedBuilder()
+                .setCount(dropped.count())
+                .setLast(truncated(dropped.last()))
+                .setLastWallMs(dropped.lastWallMs()));
+        deliveries.hold().ifPresent(held -> message.getRetentionHoldBuilder()
+                .setCause(truncated(held.cause()))
+                .setBytes(held.bytes())
+                .setUntilWallMs(held.untilWallMs()));
     }
 
     private static ConnectionCount.Builder message(ClientCensus.Connections connections) {

@@ -379,6 +379,7 @@ public final class CompatibilityTable {
                     overrides(
                             ROCKETMQ + "broker/client/net/Broker2Client",
                             "checkProducerTransactionState notifyConsumerIdsChanged"),
+                    overrides(ROCKETMQ + "broker/failover/EscapeBridge", "getMessageAsync"),
                     overrides(ROCKETMQ + "store/CommitLogDispatcher", "dispatch"),
                     overrides(ROCKETMQ + "store/hook/PutMessageHook", "hookName executeBeforePutMessage"),
                     overrides(ROCKETMQ + "broker/processor/SendMessageProcessor", "doResponse"),
@@ -500,6 +501,13 @@ public final class CompatibilityTable {
             constant(RESPONSES, "TOPIC_NOT_EXIST", ResponseCode.TOPIC_NOT_EXIST),
             constant(RESPONSES, "SERVICE_NOT_AVAILABLE", ResponseCode.SERVICE_NOT_AVAILABLE),
             constant(RESPONSES, "PULL_RETRY_IMMEDIATELY", ResponseCode.PULL_RETRY_IMMEDIATELY),
+            constant(RESPONSES, "PULL_NOT_FOUND", ResponseCode.PULL_NOT_FOUND),
+            constant(RESPONSES, "NO_MESSAGE", ResponseCode.NO_MESSAGE),
+            constant(RESPONSES, "NOT_LEADER_FOR_QUEUE", ResponseCode.NOT_LEADER_FOR_QUEUE),
+            constant(RESPONSES, "FILTER_DATA_NOT_EXIST", ResponseCode.FILTER_DATA_NOT_EXIST),
+            constant(RESPONSES, "FILTER_DATA_NOT_LATEST", ResponseCode.FILTER_DATA_NOT_LATEST),
+            constant(RESPONSES, "SUBSCRIPTION_PARSE_FAILED", ResponseCode.SUBSCRIPTION_PARSE_FAILED),
+            constant(RESPONSES, "POLLING_FULL", ResponseCode.POLLING_FULL),
             constant(RESPONSES, "POLLING_TIMEOUT", ResponseCode.POLLING_TIMEOUT),
             constant(RESPONSES, "SUBSCRIPTION_NOT_EXIST", ResponseCode.SUBSCRIPTION_NOT_EXIST),
             constant(RESPONSES, "SUBSCRIPTION_NOT_LATEST", ResponseCode.SUBSCRIPTION_NOT_LATEST),
@@ -603,6 +611,16 @@ public final class CompatibilityTable {
             constant("common/topic/TopicValidator", "RMQ_SYS_BENCHMARK_TOPIC", TopicValidator.RMQ_SYS_BENCHMARK_TOPIC),
             constant("common/topic/TopicValidator", "RMQ_SYS_SCHEDULE_TOPIC", TopicValidator.RMQ_SYS_SCHEDULE_TOPIC),
             constant("common/constant/PermName", "INDEX_PERM_READ", PermName.INDEX_PERM_READ),
+            constant(PROPERTIES, "PROPERTY_PRODUCER_GROUP", MessageConst.PROPERTY_PRODUCER_GROUP),
+            constant("common/PopAckConstants", "CK_TAG", PopAckConstants.CK_TAG),
+            constant(
+                    "broker/transaction/queue/TransactionalMessageUtil",
+                    "OFFSET_SEPARATOR",
+                    TransactionalMessageUtil.OFFSET_SEPARATOR),
+            constant(
+                    "common/topic/TopicValidator",
+                    "RMQ_SYS_TRANS_CHECK_MAX_TIME_TOPIC",
+                    TopicValidator.RMQ_SYS_TRANS_CHECK_MAX_TIME_TOPIC),
             constant("common/constant/PermName", "PERM_READ", PermName.PERM_READ),
             constant("common/constant/PermName", "PERM_WRITE", PermName.PERM_WRITE),
             mentions(

@@ -260,7 +260,8 @@ public final class RequestAdmission {
                     response, call.attempts().lostAfter().isPresent());
         }
         if (call.arrival().kind() == RequestKind.SEND) {
-            SendOutcome outcome = WriteAnswers.isTimeout(response) ? SendOutcome.LATE : SendCounter.outcomeOf(response);
+            SendOutcome outcome =
+                    WriteAnswers.isTimeout(response) ? SendOutcome.LATE : sends.outcomeOf(call.request(), response);
             call.countIn(sends, outcome, response.getRemark());
             // Both ends of a forwarded send do this, because either may be an older agent.
             if (outcome != SendOutcome.ACKNOWLEDGED && settings.failsUnconfirmedSends()) {

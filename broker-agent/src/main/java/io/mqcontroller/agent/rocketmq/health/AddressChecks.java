@@ -14,11 +14,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -96,6 +99,18 @@ final class AddressChecks {
             throw new IOException("no new connection: " + e.getMessage(), e);
         }
         connectedAtMs.put(address, nowMs);
+    }
+
+    /** The replica's {@code maxMessageSize}; empty if it does not tell. */
+    OptionalInt sizeLimitOf(ReplicaView replica) {
+        try {
+            RemotingCommand response =
+                    call(replica.address(), RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_CONFIG, null));
+            Properties keys = MixAll.string2Properties(new String(response.getBody(), StandardCharsets.UTF_8));
+            return OptionalInt.of(Integer.parseInt(keys.getProperty("maxMessageSize")));
+        } catch (IOException | RuntimeException e) {
+            return OptionalInt.empty();
+        }
     }
 
     /** If so, the failure must not keep this slave from taking over. */

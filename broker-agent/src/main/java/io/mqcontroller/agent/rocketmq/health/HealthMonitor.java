@@ -6,11 +6,12 @@ import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.health.CheckFailure;
 import io.mqcontroller.agent.core.health.ClientCensus;
 import io.mqcontroller.agent.core.health.HealthReport;
-import io.mqcontroller.agent.core.health.SendTally;
+import io.mqcontroller.agent.core.health.OverdueAges;
 import io.mqcontroller.agent.core.health.SendWindow;
 import io.mqcontroller.agent.core.health.SyncWaits;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
+import io.mqcontroller.agent.rocketmq.peers.FailureLog;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
@@ -27,25 +28,33 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.constant.PermName;
+import org.apache.rocketmq.logging.org.slf4j.Logger;
+import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.MessageStore;
 
 /** Keeps the {@link HealthReport} for the heartbeats up to date, and logs when a problem begins or ends. */
 public final class HealthMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long SAMPLE_MS = 250;
     private static final int SAMPLES_PER_ROUND = 12;
+    private static final int SAMPLES_PER_SCAN = 4;
 
     private final BrokerController broker;
     private final SendCounter sends;
+    private final Deliveries deliveries;
     private final Supplier<ClientCensus> census;
     private final DescriptorGuard descriptors;
     private final Supplier<BrokerAgent> agent;
     private final AddressChecks addresses;
     private final FollowerLoop loop = new FollowerLoop("mqagent-health", "the health check", SAMPLE_MS);
     private final Executor checks = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-health-check"));
-    private final SendWindow window = new SendWindow();
+    private final SendWindow window = SendWindow.ofSends();
     private final SyncWaits syncs = new SyncWaits();
     private final RepeatedChecks<ReplicaView> replicas;
     private final RepeatedChecks<String> nameServers;
+    private final FailureLog scanFailures = new FailureLog("agent: the check of deliveries", LOG::info, LOG::warn);
+    private CompletableFuture<Void> scan = CompletableFuture.completedFuture(null);
+    private Optional<HealthReport.Dropped> loggedDrop = Optional.empty();
     private long samples;
     private ClientCensus clients;
     private Set<String> logged = Set.of();
@@ -54,12 +63,14 @@ public final class HealthMonitor {
     public HealthMonitor(
             BrokerController broker,
             SendCounter sends,
+            Deliveries deliveries,
             Supplier<ClientCensus> census,
             DescriptorGuard descriptors,
             ReplicationProbe probe,
             Supplier<BrokerAgent> agent) {
         this.broker = broker;
         this.sends = sends;
+        this.deliveries = deliveries;
         this.census = census;
         this.descriptors = descriptors;
         clients = census.get();
@@ -151,13 +162,22 @@ public final class HealthMonitor {
                         .toList(),
                 ofNameServers.size() == configured.size()
                         && ofNameServers.stream().noneMatch(AddressChecks::mayBeMastersFault),
-                clients);
+                clients,
+                deliveries.sample(setEpoch, nowMs));
         report = Optional.of(now);
+        // On another thread, because a slow disk must not delay the measurement of its syncs.
+        if (samples % SAMPLES_PER_SCAN == 0 && scan.isDone()) {
+            scan = CompletableFuture.runAsync(this::scanDeliveries, checks);
+        }
         if (++samples % SAMPLES_PER_ROUND == 0) {
             replicas.beginRound();
             nameServers.beginRound();
             clients = census.get();
             descriptors.count();
+            if (sends.takeOversized()) {
+                peers().forEach(peer ->
+                        checks.execute(() -> addresses.sizeLimitOf(peer).ifPresent(sends::onOtherLimit)));
+            }
         }
         logChanges(now);
         return SAMPLE_MS;
@@ -173,11 +193,21 @@ public final class HealthMonitor {
     }
 
     private HealthReport.Sends sampleSends(int setEpoch, long nowMs) {
-        SendTally total = sends.total();
-        window.observe(total, setEpoch, nowMs);
-        SendTally recent = window.recent();
-        return new HealthReport.Sends(
-                total, recent, window.isFailing(), recent.failed() > 0 ? sends.lastFailure() : "");
+        sends.onOwnLimit(broker.getMessageStoreConfig().getMaxMessageSize());
+        window.observe(sends.total(), setEpoch, nowMs);
+        return window.summary(sends.lastFailure());
+    }
+
+    private void scanDeliveries() {
+        try {
+            if (!loop.isEnded()) {
+                deliveries.scan(hasState(AgentState.MASTER), System.currentTimeMillis());
+            }
+            scanFailures.onSuccess();
+        } catch (RuntimeException | InternalError e) {
+            // A read of a mapped file that has been truncated throws InternalError.
+            scanFailures.onFailure(e, Clock.monotonicMs());
+        }
     }
 
     private void logChanges(HealthReport now) {
@@ -186,12 +216,25 @@ public final class HealthMonitor {
         if (now.sends().failing() && hasState(AgentState.MASTER)) {
             problems.put("most sends fail", now.sends().lastFailure());
         }
+        HealthReport.Deliveries delivered = now.deliveries();
+        if (delivered.pulls().failing() && hasState(AgentState.MASTER)) {
+            problems.put("most pulls and pops are rejected", delivered.pulls().lastFailure());
+        }
+        delivered
+                .overdue()
+                .filter(OverdueAges::isProblem)
+                .ifPresent(ages -> problems.put("deliveries are overdue", ages.text()));
         if (now.slowDisk()) {
             problems.put("the disk is slow", "the commit log waits " + now.syncWaitMs() + " ms for a sync");
         }
         now.failedChecks()
                 .forEach(failure -> problems.put("the check of " + failure.address() + " fails", failure.reason()));
         BrokerLog log = new BrokerLog();
+        if (!delivered.dropped().equals(loggedDrop)) {
+            loggedDrop = delivered.dropped();
+            loggedDrop.ifPresent(dropped ->
+                    log.warn("event=messages_dropped count=" + dropped.count() + ": " + dropped.last(), null));
+        }
         problems.forEach((problem, reason) -> {
             if (!logged.contains(problem)) {
                 log.warn(problem + ": " + reason, null);

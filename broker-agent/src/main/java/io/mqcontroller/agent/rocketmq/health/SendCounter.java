@@ -6,6 +6,8 @@ import io.mqcontroller.agent.core.health.SendTally;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -14,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Counts what happens to the sends of this broker's clients. For any thread; never blocks. */
 public final class SendCounter {
     /** The oldest supported release does not have this code. */
-    private static final int INVALID_PARAMETER = 29;
+    static final int INVALID_PARAMETER = 29;
 
     /** The errors of clients for which a supported release responds with SYSTEM_ERROR. */
-    private static final List<String> CLIENT_ERRORS = List.of(
+    static final List<String> CLIENT_ERRORS = List.of(
             "request queueId[",
             "The specified topic",
             "RemotingCommandException",
@@ -25,9 +27,47 @@ public final class SendCounter {
             "AclException",
             "accurate timer message is not enabled");
 
+    /** A limit below this is a wrong unit or a typo: it leaves no room for a usual message. */
+    private static final int ALWAYS_VALID_BYTES = 512;
+
     private final AtomicLongArray counts = new AtomicLongArray(SendOutcome.values().length);
     private final FailedMessages failed = new FailedMessages();
     private volatile String lastFailure = "";
+
+    private volatile int sizeLimit = Integer.MAX_VALUE;
+    private final AtomicInteger validBytes = new AtomicInteger(ALWAYS_VALID_BYTES);
+    private final AtomicBoolean sawOversized = new AtomicBoolean();
+
+    /** Takes in this broker's present {@code maxMessageSize}. */
+    void onOwnLimit(int bytes) {
+        sizeLimit = bytes;
+        onOtherLimit(bytes);
+    }
+
+    void onOtherLimit(int bytes) {
+        validBytes.accumulateAndGet(bytes, Math::max);
+    }
+
+    /** Whether a message was blamed on its client for its size since the last call. Another replica might have accepted it. */
+    boolean takeOversized() {
+        return sawOversized.getAndSet(false);
+    }
+
+    /** A message that is too large is the client's error, unless this broker once allowed its size, or another replica does. */
+    public SendOutcome outcomeOf(RemotingCommand request, RemotingCommand response) {
+        int bytes = request.getBody() == null ? 0 : request.getBody().length;
+        // For a batch, RocketMQ throws an exception.
+        boolean tooLarge = bytes > sizeLimit
+                && (response.getCode() == ResponseCode.MESSAGE_ILLEGAL
+                        || String.valueOf(response.getRemark()).contains("size exceeded"));
+        if (!tooLarge) {
+            return outcomeOf(response);
+        } else if (bytes <= validBytes.get()) {
+            return SendOutcome.REJECTED;
+        }
+        sawOversized.set(true);
+        return SendOutcome.INVALID;
+    }
 
     /** An unknown code is a failure. */
     public static SendOutcome outcomeOf(RemotingCommand response) {

@@ -1,4 +1,4 @@
-/** Measures whether sends succeed and a promotion would work. Samples on the thread {@code mqagent-health}, and tries addresses on others. */
+/** Measures whether sends and deliveries succeed and a promotion would work. Samples on the thread {@code mqagent-health}, and tries addresses on others. */
 @NullMarked
 package io.mqcontroller.agent.rocketmq.health;
 

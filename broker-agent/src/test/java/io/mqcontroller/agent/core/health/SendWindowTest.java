@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class SendWindowTest {
-    private final SendWindow window = new SendWindow();
+    private SendWindow window = SendWindow.ofSends();
     private SendTally total = SendTally.NONE;
     private int setEpoch;
     private long nowMs;
@@ -57,16 +57,60 @@ class SendWindowTest {
     }
 
     @Test
-    void aNewSyncStateSetOrSilenceEndsTheVerdictUntilTheNextFailure() {
+    void aNewSyncStateSetEndsTheVerdictUntilTheNextFailure() {
         pass(6_000, 0, 1, 0);
         setEpoch++;
         pass(250, 0, 1, 0);
         assertFalse(window.isFailing());
         pass(250, 0, 1, 0);
         assertTrue(window.isFailing());
+    }
+
+    @Test
+    void aFailureStaysReportedUntilASendSucceeds() {
+        pass(6_000, 0, 1, 0);
+        pass(600_000, 0, 0, 1);
+        pass(10_000, 0, 0, 0);
+        assertTrue(window.isFailing());
+        assertEquals(SendTally.NONE, window.recent());
+        assertEquals("why", window.summary("why").lastFailure());
+
+        pass(250, 1, 0, 0);
+        assertFalse(window.isFailing());
+        assertEquals("", window.summary("why").lastFailure());
+    }
+
+    @Test
+    void oneSuccessRightAfterTheFailuresEndsTheVerdictOfAnIdleBroker() {
+        pass(6_000, 0, 1, 0);
+        pass(250, 1, 0, 0);
         pass(10_000, 0, 0, 0);
         assertFalse(window.isFailing());
-        assertEquals(SendTally.NONE, window.recent());
+    }
+
+    @Test
+    void rareSendsFailFromTheSecondFailureInARow() {
+        for (int i = 0; i < 3; i++) {
+            pass(250, 0, 1, 0);
+            pass(250, 1, 0, 0);
+            pass(300_000, 0, 0, 0);
+        }
+        pass(250, 0, 1, 0);
+        pass(300_000, 0, 0, 0);
+        assertFalse(everFailing);
+
+        pass(250, 0, 1, 0);
+        assertTrue(window.isFailing());
+    }
+
+    @Test
+    void rejectedPullsAreForgottenOnceTheConsumersAreGone() {
+        window = SendWindow.ofPulls();
+        pass(6_000, 0, 1, 0);
+        assertTrue(window.isFailing());
+
+        pass(10_000, 0, 0, 0);
+        assertFalse(window.isFailing());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compat.BulkFlushWheel;
+import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.Feature;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TlsContexts;
@@ -9,11 +10,13 @@ import io.mqcontroller.agent.rocketmq.compat.TlsOnDemand;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.config.WrittenConfiguration;
+import io.mqcontroller.agent.rocketmq.peers.OffLoopResolver;
 import io.mqcontroller.agent.rocketmq.pops.PopRevival;
 import io.mqcontroller.agent.rocketmq.routes.RouteRegistration;
 import io.mqcontroller.agent.rocketmq.transactions.TransactionCheck;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +55,8 @@ final class AgentBrokerController extends BrokerController {
         super(settings.broker(), settings.server(), settings.client(), settings.store(), settings.auth());
         this.launch = launch;
         ServiceInternals.replaceConfiguration(this, WrittenConfiguration.of(settings));
+        ClientInternals.resolveWith(
+                getBrokerOuterAPI().getRemotingClient(), new OffLoopResolver(InetAddress::getAllByName));
     }
 
     /** Empty before the agent's first step. Any thread. */

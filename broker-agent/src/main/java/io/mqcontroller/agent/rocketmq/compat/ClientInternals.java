@@ -2,7 +2,9 @@ package io.mqcontroller.agent.rocketmq.compat;
 
 import io.mqcontroller.agent.rocketmq.compat.CompatibilityTable.Hidden;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.resolver.AddressResolverGroup;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ProducerManager;
 import org.apache.rocketmq.broker.longpolling.PopLongPollingService;
 import org.apache.rocketmq.broker.longpolling.PopRequest;
+import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.RequestTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -115,5 +118,10 @@ public final class ClientInternals {
         return RocketMqRelease.running().has(Trait.LITE_TOPICS) && Feature.LITE_TOPICS.isAvailable()
                 ? Optional.of(HiddenAccess.get(Hidden.LITE_POPS, broker))
                 : Optional.empty();
+    }
+
+    /** Applies to the connections that the client opens from now on. */
+    public static void resolveWith(RemotingClient client, AddressResolverGroup<?> resolver) {
+        ((Bootstrap) HiddenAccess.get(Hidden.CLIENT_BOOTSTRAP, client)).resolver(resolver);
     }
 }

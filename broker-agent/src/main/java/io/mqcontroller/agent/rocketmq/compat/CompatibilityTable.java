@@ -407,6 +407,8 @@ public final class CompatibilityTable {
                     overrides(ROCKETMQ + "remoting/pipeline/RequestPipeline", "execute"),
                     overrides("io/netty/channel/ChannelInboundHandlerAdapter", "channelRead exceptionCaught"),
                     overrides("io/netty/channel/ChannelOutboundHandlerAdapter", "write flush close"),
+                    overrides("io/netty/resolver/AddressResolverGroup", "newResolver"),
+                    overrides("io/netty/resolver/SimpleNameResolver", "doResolve doResolveAll"),
                     overrides(
                             "io/netty/handler/ssl/SslContext",
                             "isClient cipherSuites applicationProtocolNegotiator newEngine sessionContext"))

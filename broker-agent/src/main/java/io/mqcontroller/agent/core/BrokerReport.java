@@ -2,6 +2,7 @@ package io.mqcontroller.agent.core;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The state of the broker at one moment. Made when a {@link AgentEvent.Tick} is, so after all actions of the step
@@ -25,7 +26,7 @@ public record BrokerReport(
         long epochStartOffset,
         AckRule wantedAckRule,
         int minInSyncReplicas,
-        String unfit,
+        Optional<Unfitness> unfit,
         List<SlaveProgress> slaves,
         long switchProgress,
         boolean mayWithhold,

@@ -49,7 +49,7 @@ public sealed interface ControllerRequest {
             AckRule ackRule,
             boolean learner,
             boolean resigns,
-            String unfit,
+            Optional<Unfitness> unfit,
             HeartbeatStatus status,
             HandOverReport handOver,
             long registeredMs,

@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.ControllerRequest.HeartbeatStatus;
 import io.mqcontroller.agent.core.ControllerRequest.Role;
 import io.mqcontroller.agent.core.ControllerRequest.SlaveStatus;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Sends heartbeats to the leader: they keep the replica alive, renew the lease, and agree on the rule for acknowledging
@@ -31,7 +32,7 @@ final class Heartbeats implements AgentTask {
     private long firstResigned = Long.MAX_VALUE;
     private boolean blockedSaid;
     private boolean offerSaid;
-    private String unfitSaid = "";
+    private Optional<Unfitness> unfitSaid = Optional.empty();
     private long warnOfUnfitAtMs = Long.MAX_VALUE;
 
     Heartbeats(
@@ -93,8 +94,8 @@ final class Heartbeats implements AgentTask {
         }
     }
 
-    private String unfit() {
-        return roles.unfit().isEmpty() ? promises.unfit() : roles.unfit();
+    private Optional<Unfitness> unfit() {
+        return roles.unfit().or(promises::unfit);
     }
 
     /** A switchover or an election may be waiting for these changes, so they do not wait for the next heartbeat. */
@@ -115,12 +116,13 @@ final class Heartbeats implements AgentTask {
             unfitSaid = unfit();
             shared.actions.note(
                     AgentAction.Note.Kind.STATE,
-                    unfitSaid.isEmpty() ? "fit to be master again" : "not fit to be master: " + unfitSaid);
+                    unfitSaid.map(why -> "not fit to be master: " + why.text()).orElse("fit to be master again"));
             soon();
         }
         if (!unfitSaid.isEmpty() && shared.nowMs >= warnOfUnfitAtMs) {
             warnOfUnfitAtMs = Long.MAX_VALUE;
-            shared.actions.note(AgentAction.Note.Kind.PROBLEM, "still not fit to be master: " + unfitSaid);
+            shared.actions.note(
+                    AgentAction.Note.Kind.PROBLEM, "still not fit to be master: " + Unfitness.textOf(unfitSaid));
         }
     }
 

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.core;
 import io.mqcontroller.agent.core.AgentAction.Note.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -66,13 +67,14 @@ final class Promises implements AgentTask {
     }
 
     /** Why a switchover to this replica would fail sends; empty if it would not. No master can release the promise of the start. */
-    String unfit() {
+    Optional<Unfitness> unfit() {
         boolean bound = given.stream()
                 .anyMatch(promise -> promise.masterEpoch == SharedState.NO_EPOCH
                         && promise.untilMs - shared.nowMs > TOLERABLE_WAIT_MS);
         return bound && shared.state == AgentState.SLAVE
-                ? "it has just started, and must wait for masterLeaseMillis before it accepts writes"
-                : "";
+                ? Unfitness.Code.JUST_STARTED.because(
+                        "it has just started, and must wait for masterLeaseMillis before it accepts writes")
+                : Optional.empty();
     }
 
     private boolean mayTell() {

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.core;
 
 import io.mqcontroller.agent.core.AgentAction.Note.Kind;
+import java.util.Optional;
 
 /**
  * Switches the broker to the role that the controllers have recorded. There is one switch at a time; an epoch is done
@@ -80,12 +81,13 @@ final class RoleSwitch implements AgentTask {
     }
 
     /** Why this replica should be elected only as a last resort; empty: no reason. */
-    String unfit() {
+    Optional<Unfitness> unfit() {
         if (shared.isMaster() && shared.isolated && shared.report.unfit().isEmpty()) {
-            return SharedState.ISOLATED;
+            return Unfitness.Code.ISOLATED.because(SharedState.ISOLATED);
         }
-        String failing = history.unfit(shared.nowMs);
-        return failing.isEmpty() ? shared.report.unfit() : failing;
+        return Unfitness.Code.ROLE_SWITCH_FAILED
+                .because(history.unfit(shared.nowMs))
+                .or(shared.report::unfit);
     }
 
     /** Whether this replica asks not to be elected now. A replica that was elected regardless tries to switch. */
@@ -133,7 +135,7 @@ final class RoleSwitch implements AgentTask {
         if (shared.nowMs >= dueMs()) {
             hung = true;
             history.onHung(attempt.toMaster, "it has not finished within " + HUNG_AFTER_MS / 1_000 + " s");
-            shared.complain(unfit());
+            shared.complain(Unfitness.textOf(unfit()));
         }
         if (hung && isElected()) {
             giveBack();

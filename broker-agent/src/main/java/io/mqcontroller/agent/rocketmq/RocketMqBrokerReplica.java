@@ -5,6 +5,8 @@ import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.SlaveProgress;
+import io.mqcontroller.agent.core.Unfitness;
+import io.mqcontroller.agent.core.Unfitness.Code;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.HealthReport;
@@ -351,25 +353,33 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public Optional<String> probe() {
-        Optional<String> problem = problem();
-        unfitNotice.update(problem, System.nanoTime());
+        return probeFitness().map(Unfitness::text);
+    }
+
+    @Override
+    public Optional<Unfitness> probeFitness() {
+        Optional<Unfitness> problem = problem();
+        unfitNotice.update(problem.map(Unfitness::text), System.nanoTime());
         return problem;
     }
 
-    private Optional<String> problem() {
+    private Optional<Unfitness> problem() {
         long end = store.getMaxPhyOffset();
-        Optional<String> problem = health.problem();
+        Optional<Unfitness> problem = health.problem().flatMap(Code.STORE_FAILING::because);
         if (problem.isEmpty()) {
             roles.noteReadable(end);
         }
         if (roles.following() == null) {
-            return roles.leading() == null ? problem : problem.or(replication.states()::problemAsMaster);
+            return roles.leading() == null
+                    ? problem
+                    : problem.or(() -> replication.states().problemAsMaster().flatMap(Code.STATE_INCOMPLETE::because));
         }
         // In the order of cause and effect: the log needs access to the master, and the other state waits for the log.
         return tables.accessProblem()
+                .flatMap(Code.NO_ACCESS_TO_MASTER::because)
                 .or(replication::logProblem)
-                .or(replication.states()::problem)
-                .or(() -> comparer.flatMap(LogComparer::damage))
+                .or(() -> replication.states().problem().flatMap(Code.STATE_INCOMPLETE::because))
+                .or(() -> comparer.flatMap(LogComparer::damage).flatMap(Code.LOG_CORRUPT::because))
                 .or(() -> problem);
     }
 

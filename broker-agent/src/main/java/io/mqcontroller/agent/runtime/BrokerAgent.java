@@ -9,6 +9,7 @@ import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SlaveProgress;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
@@ -197,7 +198,7 @@ public final class BrokerAgent {
 
     /** Why this replica should not be master; empty: no reason. Any thread. */
     public String unfit() {
-        return probe.unfit();
+        return Unfitness.textOf(probe.unfit());
     }
 
     /**

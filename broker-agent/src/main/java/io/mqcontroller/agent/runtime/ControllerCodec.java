@@ -9,6 +9,7 @@ import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.HandOverOrder;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.ClientCensus;
@@ -49,6 +50,7 @@ import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationResponse;
+import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -170,9 +172,12 @@ public final class ControllerCodec {
         replica.health().ifPresent(health -> status.setHealth(message(health)));
         StoreCondition store = replica.storeCondition().orElse(StoreCondition.HEALTHY);
         // The probe that would update the condition hangs with the disk.
-        String rejection = heartbeat.unfit().equals(StoreProbe.NOT_RESPONDING)
-                ? heartbeat.unfit()
-                : store.rejection().orElse("");
+        String rejection = heartbeat
+                .unfit()
+                .filter(unfit -> unfit.code() == Unfitness.Code.STORE_HUNG)
+                .map(Unfitness::text)
+                .or(store::rejection)
+                .orElse("");
         status.setStoreRejection(truncated(rejection)).setDiskNearlyFull(store.diskNearlyFull());
         replica.release().ifPresent(release -> status.setBrokerVersion(truncated(release.version()))
                 .setBrokerVersionWarning(truncated(release.warning())));
@@ -195,7 +200,11 @@ public final class ControllerCodec {
                         heartbeat.ackRule().name()))
                 .setLearner(heartbeat.learner())
                 .setResigns(heartbeat.resigns())
-                .setUnfit(heartbeat.unfit())
+                .setUnfit(Unfitness.textOf(heartbeat.unfit()))
+                .setUnfitCode(heartbeat
+                        .unfit()
+                        .map(unfit -> UnfitCode.valueOf("UNFIT_" + unfit.code()))
+                        .orElse(UnfitCode.UNFIT_UNSPECIFIED))
                 .setStatus(status)
                 .setHandOver(HandOverReport.newBuilder()
                         .setOrder(heartbeat.handOver().order())

@@ -1,7 +1,10 @@
 package io.mqcontroller.agent.runtime;
 
+import io.mqcontroller.agent.core.Unfitness;
+import io.mqcontroller.agent.core.Unfitness.Code;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.StoreCondition;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -9,12 +12,10 @@ import java.util.concurrent.TimeUnit;
  * tells as much as one that fails: the disk hangs.
  */
 final class StoreProbe implements Runnable {
-    static final String NOT_RESPONDING = "the store is not responding";
-
     private static final long HANGS_AFTER_MS = 5_000;
 
     private final BrokerReplica replica;
-    private volatile String unfit = "";
+    private volatile Optional<Unfitness> unfit = Optional.empty();
     private volatile long beganNanos;
     private volatile boolean running;
 
@@ -34,9 +35,9 @@ final class StoreProbe implements Runnable {
         beganNanos = System.nanoTime();
         running = true;
         try {
-            take(began, replica.probe().orElse(""));
+            take(began, replica.probeFitness());
         } catch (RuntimeException e) {
-            take(began, "the store could not be probed: " + e);
+            take(began, Code.STORE_FAILING.because("the store could not be probed: " + e));
         } finally {
             running = false;
         }
@@ -46,7 +47,7 @@ final class StoreProbe implements Runnable {
         return generation;
     }
 
-    private synchronized void take(long began, String found) {
+    private synchronized void take(long began, Optional<Unfitness> found) {
         if (began == generation) {
             unfit = found;
         }
@@ -57,10 +58,10 @@ final class StoreProbe implements Runnable {
      * it. To be called before and after a promotion. Returns whether the result has changed.
      */
     synchronized boolean onPromotion(boolean finished) {
-        String before = unfit;
+        Optional<Unfitness> before = unfit;
         if (!master) {
             generation++;
-            unfit = replica.storeCondition().flatMap(StoreCondition::rejection).orElse("");
+            unfit = replica.storeCondition().flatMap(StoreCondition::rejection).flatMap(Code.STORE_FAILING::because);
         }
         master |= finished;
         return !unfit.equals(before);
@@ -71,8 +72,8 @@ final class StoreProbe implements Runnable {
     }
 
     /** Why this replica should not be master; empty: no reason. */
-    String unfit() {
+    Optional<Unfitness> unfit() {
         boolean hangs = running && System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(HANGS_AFTER_MS);
-        return hangs ? NOT_RESPONDING : unfit;
+        return hangs ? Code.STORE_HUNG.because("the store is not responding") : unfit;
     }
 }

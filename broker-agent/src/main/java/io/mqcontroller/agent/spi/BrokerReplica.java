@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.BrokerRelease;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.SlaveProgress;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.HealthReport;
@@ -161,6 +162,11 @@ public interface BrokerReplica {
      * not be master.
      */
     Optional<String> probe();
+
+    /** The same with a code for the reason. The agent calls only this method, on the thread that is named for {@link #probe}. */
+    default Optional<Unfitness> probeFitness() {
+        return probe().flatMap(Unfitness.Code.OTHER::because);
+    }
 
     /**
      * Asks another replica's agent over the broker's own port for clients.

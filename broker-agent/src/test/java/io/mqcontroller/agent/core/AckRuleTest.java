@@ -73,7 +73,7 @@ class AckRuleTest {
         agent.unfit = "store refuses writes";
         agent.tick();
         assertEquals(
-                "store refuses writes",
+                Unfitness.Code.OTHER.because("store refuses writes"),
                 agent.request(ControllerRequest.Heartbeat.class).unfit());
     }
 }

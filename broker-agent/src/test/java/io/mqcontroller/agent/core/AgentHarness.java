@@ -82,7 +82,7 @@ final class AgentHarness {
                 0,
                 wanted,
                 minimum,
-                unfit,
+                Unfitness.Code.OTHER.because(unfit),
                 slaves,
                 switchProgress,
                 mayWithhold,

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ControllerRequest.AlterSyncStateSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -212,12 +213,14 @@ class EvictionsTest {
         agent.slaves = List.of();
         assertEquals(ids(1, 2, 3), write(2_000));
         assertFalse(agent.isWritable());
-        assertEquals(SharedState.ISOLATED, agent.heartbeat().unfit());
+        assertEquals(
+                Unfitness.Code.ISOLATED.because(SharedState.ISOLATED),
+                agent.heartbeat().unfit());
 
         agent.slaves = List.of(slave(2, 100));
         assertEquals(ids(1, 2), write(100, 2));
         assertTrue(agent.isWritable());
-        assertEquals("", agent.heartbeat().unfit());
+        assertEquals(Optional.empty(), agent.heartbeat().unfit());
     }
 
     @Test
@@ -227,7 +230,9 @@ class EvictionsTest {
         write(200);
         agent.slaves = List.of(slave(3, 102));
         assertEquals(ids(1, 2), write(7_000));
-        assertEquals(SharedState.ISOLATED, agent.heartbeat().unfit());
+        assertEquals(
+                Unfitness.Code.ISOLATED.because(SharedState.ISOLATED),
+                agent.heartbeat().unfit());
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -100,12 +101,14 @@ class RoleSwitchTest {
     @Test
     void aSlaveWhoseSwitchKeepsFailingIsUnfitUntilItSucceeds() {
         AgentHarness once = new AgentHarness().registered(view(2, 5, 8, 2)).failed();
-        assertEquals("", once.heartbeat().unfit(), "a single failure is only retried");
+        assertEquals(Optional.empty(), once.heartbeat().unfit(), "a single failure is only retried");
         agent.registered(view(2, 5, 8, 2));
         failThrice();
-        assertEquals("its switch to slave failed: disk", agent.heartbeat().unfit());
+        assertEquals(
+                Unfitness.Code.ROLE_SWITCH_FAILED.because("its switch to slave failed: disk"),
+                agent.heartbeat().unfit());
         agent.pass(800).done();
-        assertEquals("", agent.heartbeat().unfit());
+        assertEquals(Optional.empty(), agent.heartbeat().unfit());
     }
 
     @Test
@@ -141,7 +144,9 @@ class RoleSwitchTest {
         agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
         failThrice();
         agent.push(view(2, 6, 10, 2)).done().is(AgentState.SLAVE);
-        assertEquals("its switch to master failed: disk", agent.heartbeat().unfit());
+        assertEquals(
+                Unfitness.Code.ROLE_SWITCH_FAILED.because("its switch to master failed: disk"),
+                agent.heartbeat().unfit());
         assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.unfit().isEmpty()) / 1_000);
     }
 
@@ -161,7 +166,7 @@ class RoleSwitchTest {
         agent.registered(view(0, 4, 7, 1, 2)).push(view(1, 5, 8, 1));
         long attempt = agent.switchAttempt();
         assertEquals(30, heartbeatsWhile(heartbeat -> !heartbeat.resigns()) / 1_000);
-        assertTrue(agent.heartbeat().unfit().contains("has not finished within 30 s"));
+        assertTrue(agent.heartbeat().unfit().orElseThrow().text().contains("has not finished within 30 s"));
         agent.on(new AgentEvent.SwitchDone(attempt)).is(AgentState.FENCED);
         assertFalse(agent.isWritable());
     }
@@ -226,9 +231,11 @@ class RoleSwitchTest {
     void aSlaveIsUnfitWhileALongPromiseOfItsStartWouldBlockWrites() {
         AgentHarness slave = new AgentHarness(AgentHarness.settings(0, false, LeaseMode.SAFE, 3_000));
         slave.registered(view(2, 5, 8, 2)).done();
-        assertTrue(slave.heartbeat().unfit().contains("masterLeaseMillis"));
+        assertEquals(
+                Unfitness.Code.JUST_STARTED,
+                slave.heartbeat().unfit().orElseThrow().code());
         slave.pass(900);
-        assertEquals("", slave.heartbeat().unfit());
+        assertEquals(Optional.empty(), slave.heartbeat().unfit());
     }
 
     @Test

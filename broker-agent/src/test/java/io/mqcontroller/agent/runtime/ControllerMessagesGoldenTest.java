@@ -12,6 +12,7 @@ import io.mqcontroller.agent.core.HandOverOrder;
 import io.mqcontroller.agent.core.HandOverReport;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SyncStateSet;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.proto.controller.ClientFrame;
@@ -19,6 +20,7 @@ import io.mqcontroller.proto.controller.ServerFrame;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.TruncationReport;
 import io.mqcontroller.proto.controller.TruncationResponse;
+import io.mqcontroller.proto.controller.UnfitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -111,6 +113,14 @@ class ControllerMessagesGoldenTest {
         facts.assertCompatible("controller-heartbeat");
     }
 
+    @Test
+    void eachUnfitnessHasACodeOnTheWire() {
+        assertEquals(UnfitCode.UNFIT_LOG_FOREIGN, heartbeat("").getHeartbeat().getUnfitCode());
+        for (Unfitness.Code code : Unfitness.Code.values()) {
+            assertEquals(code.ordinal() + 1, UnfitCode.valueOf("UNFIT_" + code).getNumber());
+        }
+    }
+
     private static ClientFrame heartbeat(String flag) {
         return heartbeat(flag, ControllerRequest.Role.MASTER, AckRule.ALL_IN_SYNC, LogComparison.State.DAMAGED);
     }
@@ -137,7 +147,7 @@ class ControllerMessagesGoldenTest {
                                 rule,
                                 flag.equals("learner"),
                                 flag.equals("resigns"),
-                                "why it is unfit",
+                                Unfitness.Code.LOG_FOREIGN.because("why it is unfit"),
                                 new ControllerRequest.HeartbeatStatus(19, 20, List.of(slave)),
                                 new HandOverReport(21, 22, "why it failed"),
                                 23,

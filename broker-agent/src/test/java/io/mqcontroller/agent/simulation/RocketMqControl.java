@@ -259,7 +259,7 @@ final class RocketMqControl implements BrokerControl {
                 AckRule.ALL_IN_SYNC,
                 false,
                 false,
-                "",
+                Optional.empty(),
                 new ControllerRequest.HeartbeatStatus(0, 0, List.of()),
                 HandOverReport.NONE,
                 0,

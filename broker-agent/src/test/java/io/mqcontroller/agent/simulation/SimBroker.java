@@ -8,6 +8,7 @@ import io.mqcontroller.agent.core.BrokerReport;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.GroupView;
 import io.mqcontroller.agent.core.Identity;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.WriteAdmission;
 import io.mqcontroller.agent.simulation.invariant.Broker;
 import io.mqcontroller.controller.state.Candidacy;
@@ -408,7 +409,7 @@ final class SimBroker extends SimProcess implements Broker {
                 epochStart,
                 wantedRule,
                 simulation.mutant().reportedMinimum(minimum),
-                unfit,
+                Unfitness.Code.OTHER.because(unfit),
                 isMaster() ? replication.progress() : List.of(),
                 0,
                 !changesMetadata,

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.core.Unfitness;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +48,19 @@ public final class LogAlignment {
     public static final class ImpossibleException extends Exception {
         private static final long serialVersionUID = 1;
 
+        private final Unfitness.Code code;
+
         ImpossibleException(String message) {
+            this(Unfitness.Code.LOG_NOT_REPLICATED, message);
+        }
+
+        ImpossibleException(Unfitness.Code code, String message) {
             super(message);
+            this.code = code;
+        }
+
+        public Unfitness.Code code() {
+            return code;
         }
     }
 
@@ -105,8 +117,9 @@ public final class LogAlignment {
         }
         // The master's file may expire meanwhile, so its beginning is read last.
         if (last.isPresent() && !hasSameHeader(last.getAsLong()) && last.getAsLong() >= master.begin()) {
-            // The controllers recognise the words before the colon.
+            // Controllers and mqctl up to 0.6.0 know no codes, and search for the words before the colon.
             throw new ImpossibleException(
+                    Unfitness.Code.LOG_FOREIGN,
                     "its commit log has another history than its master's: their epochs agree, but the"
                             + " messages at offset " + last.getAsLong()
                             + " differ. Either log may be the wrong one; see the runbooks wrong-volume and rebuild-replica");

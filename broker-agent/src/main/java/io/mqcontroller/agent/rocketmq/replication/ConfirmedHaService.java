@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
@@ -251,11 +252,14 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     /** Why this slave cannot replicate its master's log, or that it has a large backlog. */
-    public Optional<String> logProblem() {
+    public Optional<Unfitness> logProblem() {
         return authentication
                 .problem()
+                .flatMap(Unfitness.Code.NO_ACCESS_TO_MASTER::because)
                 .or(preparation::problem)
-                .or(() -> getHAClient() instanceof AgentHaClient client ? client.backlogProblem() : Optional.empty());
+                .or(() -> getHAClient() instanceof AgentHaClient client
+                        ? client.backlogProblem().flatMap(Unfitness.Code.LOG_NOT_REPLICATED::because)
+                        : Optional.empty());
     }
 
     /**

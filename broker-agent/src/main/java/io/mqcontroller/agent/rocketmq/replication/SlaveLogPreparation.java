@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.EpochHistory;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment.ImpossibleException;
@@ -55,7 +56,7 @@ public final class SlaveLogPreparation {
     private final LogRanges log;
     private final SavedRanges saved;
     private final AckWatermark acknowledged;
-    private volatile String problem = "";
+    private volatile Optional<Unfitness> problem = Optional.empty();
     /** The master whose history this log was last found to share; empty: none. */
     private volatile String alignedWith = "";
 
@@ -87,8 +88,8 @@ public final class SlaveLogPreparation {
     }
 
     /** Why this log can't be made to agree with the master's; empty when it can. */
-    public Optional<String> problem() {
-        return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
+    public Optional<Unfitness> problem() {
+        return problem;
     }
 
     boolean isAlignedWith(String masterAddress) {
@@ -159,7 +160,7 @@ public final class SlaveLogPreparation {
             carryOut(plan.get());
             alignedBefore = true;
             onAligned(masterAddress);
-            problem = "";
+            problem = Optional.empty();
             complaint = "";
             return true;
         } catch (InterruptedException e) {
@@ -315,7 +316,9 @@ public final class SlaveLogPreparation {
         }
         // While no master answers there is no log to agree with, and this replica may be elected.
         unanswered = cause instanceof IOException && !(cause instanceof RefusedException);
-        problem = unanswered ? "" : why;
+        Unfitness.Code code =
+                cause instanceof ImpossibleException impossible ? impossible.code() : Unfitness.Code.LOG_NOT_REPLICATED;
+        problem = unanswered ? Optional.empty() : code.because(why);
         if (unanswered) {
             outages.onFailure(cause, Clock.monotonicMs());
         } else if (!why.equals(complaint)) {

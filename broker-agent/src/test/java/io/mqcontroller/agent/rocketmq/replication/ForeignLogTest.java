@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.Unfitness;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -43,8 +44,8 @@ class ForeignLogTest extends StoreScenario {
 
         slave.follow(master, 1);
 
-        assertTrue(awaitProblem().contains("has another history"), slave::toString);
-        assertTrue(awaitProblem().length() <= 255, "the controllers would cut off the remedy");
+        assertRejectsHistory();
+        assertTrue(awaitProblem().text().length() <= 255, "the controllers would cut off the remedy");
         assertEquals(end, slave.ranges().end());
         assertFalse(Files.exists(folder.resolve("2/cut-off")));
         assertNull(slave.roles().followingWithCommonHistory(), "the log comparison would overwrite it");
@@ -84,7 +85,7 @@ class ForeignLogTest extends StoreScenario {
 
         slave.follow(master, 1);
 
-        assertTrue(awaitProblem().contains("has another history"), slave::toString);
+        assertRejectsHistory();
     }
 
     @Test
@@ -93,7 +94,9 @@ class ForeignLogTest extends StoreScenario {
 
         slave.follow(master, 1);
 
-        assertTrue(awaitProblem().contains("set mappedFileSizeCommitLog=" + StoreReplica.FILE_BYTES), slave::toString);
+        assertTrue(
+                awaitProblem().text().contains("set mappedFileSizeCommitLog=" + StoreReplica.FILE_BYTES),
+                slave::toString);
         assertEquals(0, slave.ranges().end());
     }
 
@@ -113,7 +116,15 @@ class ForeignLogTest extends StoreScenario {
         assertNotNull(slave.roles().followingWithCommonHistory());
     }
 
-    private String awaitProblem() {
+    private void assertRejectsHistory() {
+        Unfitness problem = awaitProblem();
+        assertEquals(Unfitness.Code.LOG_FOREIGN, problem.code(), slave::toString);
+        assertTrue(
+                problem.text().contains("its commit log has another history than its master's"),
+                "released controllers search for these words");
+    }
+
+    private Unfitness awaitProblem() {
         return StoreReplica.within("the slave names a problem")
                 .until(
                         () -> {

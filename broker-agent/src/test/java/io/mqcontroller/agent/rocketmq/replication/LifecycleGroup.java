@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
@@ -589,7 +590,7 @@ final class LifecycleGroup implements AutoCloseable {
         await(
                 () -> slave + " has the log of " + master + ", or names a problem",
                 () -> hasLog(slave) || slave.replication().logProblem().isPresent());
-        return slave.replication().logProblem();
+        return slave.replication().logProblem().map(Unfitness::text);
     }
 
     private boolean hasLog(StoreReplica slave) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.Unfitness;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -243,7 +244,11 @@ class OldLogsTest extends StoreScenario {
         slave.follow(empty, 1);
         StoreReplica.within("it names the cause").until(() -> {
             slave.roles().connectNow();
-            return slave.replication().logProblem().orElse("").contains("started without any");
+            return slave.replication()
+                    .logProblem()
+                    .map(Unfitness::text)
+                    .orElse("")
+                    .contains("started without any");
         });
 
         master.lead(2, Set.of(1L));

@@ -119,7 +119,8 @@ class ReplicationPortTest extends StoreScenario {
             slave.roles().connectNow();
             return slave.replication().logProblem().isPresent();
         });
-        assertTrue(slave.replication().logProblem().orElseThrow().contains("innerClientAuthenticationCredentials"));
+        assertTrue(
+                slave.replication().logProblem().orElseThrow().text().contains("innerClientAuthenticationCredentials"));
         assertEquals(0, slave.ranges().end());
         assertEquals(List.of(), connectedTo(master));
 

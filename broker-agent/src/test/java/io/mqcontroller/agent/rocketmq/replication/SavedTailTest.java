@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.runtime.PrintingListener;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.truncation.TruncationService;
@@ -90,7 +91,11 @@ class SavedTailTest extends StoreScenario {
 
         StoreReplica.within("it names the cause").until(() -> {
             old.roles().connectNow();
-            return old.replication().logProblem().orElse("").contains("cannot be saved first");
+            return old.replication()
+                    .logProblem()
+                    .map(Unfitness::text)
+                    .orElse("")
+                    .contains("cannot be saved first");
         });
         assertEquals(end, old.ranges().end());
 

@@ -552,6 +552,9 @@ public final class StoreReplica implements AutoCloseable {
                 + (store == null
                         ? " closed"
                         : " [" + ranges().begin() + ", " + ranges().end() + "] epochs " + replication.getEpochEntries()
-                                + replication.logProblem().map(" "::concat).orElse(""));
+                                + replication
+                                        .logProblem()
+                                        .map(problem -> " " + problem.text())
+                                        .orElse(""));
     }
 }

@@ -3,6 +3,8 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
@@ -42,8 +44,8 @@ import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.rocketmq.peers.PeerClient;
-import io.mqcontroller.agent.rocketmq.peers.PeerKeepAlive;
+import io.mqcontroller.agent.rocketmq.peers.LeaseQuestions;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.pops.MisdatedPopHook;
 import io.mqcontroller.agent.rocketmq.pops.PopRecords;
 import io.mqcontroller.agent.rocketmq.positions.ProgressSync;
@@ -130,11 +132,10 @@ final class AgentAssembly {
     private final StoreHealth health;
     private final DamageReports damageReports;
     private final Optional<LogComparer> comparer;
-    private final PeerClient peers;
+    private final Peers peers = new Peers(this::client);
     private final Deliveries deliveries;
     private final HealthMonitor monitor;
-    private final FollowerLoop keepAlive =
-            new FollowerLoop("mqagent-keep-alive", "the keep-alive of other replicas", PeerKeepAlive.PERIOD_MS);
+    private final Job keepAlive = new Job(JobKind.KEEP_ALIVE);
     private final FollowerLoop fileTimes =
             new FollowerLoop("mqagent-copied-files", "the dating of copied files", CopiedFiles.PERIOD_MS);
     private final LogExtentWatch extent;
@@ -218,7 +219,6 @@ final class AgentAssembly {
                 store.getMessageStoreConfig()::getMinInSyncReplicas,
                 this::onDamageFound);
         comparer = comparerOf(store);
-        peers = new PeerClient(this::client);
         deliveries = new Deliveries(broker, positions::retentionHold);
         positions.onDrop(deliveries.drops()::add);
         monitor = new HealthMonitor(
@@ -491,7 +491,7 @@ final class AgentAssembly {
                     .start();
         }
 
-        keepAlive.start(new PeerKeepAlive(client(), ownAddress.get(), agent), failure -> {});
+        keepAlive.repeatAfter(0, () -> LeaseQuestions.keepAlive(peers, ownAddress.get(), agent));
         monitor.start();
         startDatingFiles();
         if (config.get(AgentKeys.COMPANION)) {
@@ -565,7 +565,6 @@ final class AgentAssembly {
     private void stopAgent() {
         agent.close();
         tables.close();
-        peers.close();
     }
 
     /** Releases what only one process can have. Acts once, because the next process may have the virtual IP later. */

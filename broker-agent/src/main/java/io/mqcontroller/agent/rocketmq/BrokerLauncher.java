@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.jobs.Scheduler;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.probes.ProbeServer;
@@ -54,6 +55,7 @@ final class BrokerLauncher {
 
     /** @throws IllegalArgumentException for a configuration or a store that needs a decision, a line for each reason */
     static void run(BrokerArguments arguments) throws Exception {
+        Scheduler.logTo(new BrokerLog());
         RocketMqRelease release = RocketMqRelease.running();
         if (arguments.print().isPresent()) {
             BrokerSettings settings = BrokerSettings.read(arguments);

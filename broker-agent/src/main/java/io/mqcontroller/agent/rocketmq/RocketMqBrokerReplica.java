@@ -22,7 +22,8 @@ import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.health.HealthMonitor;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.logging.UnfitNotice;
-import io.mqcontroller.agent.rocketmq.peers.PeerClient;
+import io.mqcontroller.agent.rocketmq.peers.LeaseQuestions;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.MessageCount;
@@ -77,7 +78,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final MasterServices services;
 
     private final ClientForwarding forwarding;
-    private final PeerClient peers;
+    private final Peers peers;
     private final HealthMonitor monitor;
     private final Supplier<Durability> durability;
     private final Supplier<Map<String, String>> clientSettings;
@@ -114,7 +115,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             WritesInProgress writes,
             MasterServices services,
             ClientForwarding forwarding,
-            PeerClient peers,
+            Peers peers,
             HealthMonitor monitor,
             Supplier<Durability> durability,
             Supplier<Map<String, String>> clientSettings,
@@ -385,7 +386,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public CompletionStage<byte[]> askPeer(String address, byte[] question, long timeoutMs) {
-        return peers.ask(address, question, timeoutMs);
+        return LeaseQuestions.ask(peers, address, question, timeoutMs);
     }
 
     @Override

@@ -1,0 +1,196 @@
+package io.mqcontroller.agent.jobs;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats one piece of work in the lane of its kind, one round at a time. It holds no thread between rounds. Each round sees what the
+ * previous one wrote, so state that only rounds use needs no lock. The methods are for any thread, and only {@link #endAndWait} blocks.
+ *
+ * <p>All jobs have one rule for failures: whatever a round throws is {@linkplain FailureLog logged}, and the round is repeated within the
+ * kind's period. Errors count too, because a truncated mapped file and a lack of threads both throw one.
+ */
+public final class Job {
+    /** Until the first success, retries begin with this pause. A master rejects its slaves until its promotion has finished. */
+    private static final long FIRST_RETRY_MS = 16;
+
+    private final JobKind kind;
+    private final FailureLog failures;
+    private Consumer<Throwable> failureListener = failure -> {};
+    private long retryMs = FIRST_RETRY_MS;
+    private @Nullable AsyncRound round;
+    private @Nullable Future<?> pause;
+
+    /** Tells the timer of the present pause from one that was cancelled too late. */
+    private long pauses;
+
+    private boolean running;
+    private boolean woken;
+    private volatile boolean ended;
+
+    /** Does the work of one period. */
+    public interface Step {
+        void run() throws Exception;
+    }
+
+    /** Does the work that is due. */
+    public interface Round {
+        /** Returns the milliseconds until the next round. */
+        long run() throws Exception;
+    }
+
+    /** Begins work that waits without a thread, such as a long poll. */
+    public interface AsyncRound {
+        /** The result is the milliseconds until the next round. */
+        CompletionStage<Long> begin() throws Exception;
+    }
+
+    public Job(JobKind kind) {
+        this(kind, "");
+    }
+
+    /** @param subject continues the kind's activity in the log, as in "with 10.0.0.4:10911" */
+    public Job(JobKind kind, String subject) {
+        if (kind.periodMs() <= 0) {
+            throw new IllegalArgumentException(kind + " has no period");
+        }
+        this.kind = kind;
+        failures = new FailureLog((kind.activity() + " " + subject).strip(), Scheduler.log());
+    }
+
+    /** @param listener is called after each failed round, before the next one; it must not block */
+    public synchronized Job onFailure(Consumer<Throwable> listener) {
+        failureListener = listener;
+        return this;
+    }
+
+    /** Runs the step after each period of its kind. */
+    public Job repeat(Step step) {
+        return repeatAfter(kind.periodMs(), step);
+    }
+
+    public Job repeatAfter(long firstPauseMs, Step step) {
+        return startAfter(firstPauseMs, () -> {
+            step.run();
+            return kind.periodMs();
+        });
+    }
+
+    public Job start(Round work) {
+        return startAfter(0, work);
+    }
+
+    public Job startAfter(long firstPauseMs, Round work) {
+        return startAsync(firstPauseMs, () -> CompletableFuture.completedFuture(work.run()));
+    }
+
+    public Job startAsync(long firstPauseMs, AsyncRound work) {
+        synchronized (this) {
+            round = work;
+            pauseFor(firstPauseMs);
+        }
+        if (firstPauseMs == 0) {
+            endPause(1);
+        }
+        return this;
+    }
+
+    /** Ends the current pause, or the next one if a round is running. */
+    public void wake() {
+        long current;
+        synchronized (this) {
+            woken = true;
+            current = pauses;
+        }
+        endPause(current);
+    }
+
+    /** Begins no further round. The current one has to check {@link #isEnded} before it changes anything. */
+    public synchronized void end() {
+        ended = true;
+        if (pause != null) {
+            pause.cancel(false);
+            pause = null;
+        }
+    }
+
+    /** Returns whether the last round has finished in time. */
+    public boolean endAndWait(long timeoutMs) {
+        end();
+        return Wait.until(() -> !isRunning(), timeoutMs);
+    }
+
+    public boolean isEnded() {
+        return ended;
+    }
+
+    private synchronized boolean isRunning() {
+        return running;
+    }
+
+    private synchronized void pauseFor(long pauseMs) {
+        running = false;
+        if (!ended) {
+            long number = ++pauses;
+            pause = Scheduler.schedule(woken ? 0 : pauseMs, () -> endPause(number));
+        }
+    }
+
+    private void endPause(long number) {
+        AsyncRound work;
+        synchronized (this) {
+            if (pause == null || number != pauses || round == null) {
+                return;
+            }
+            pause.cancel(false);
+            pause = null;
+            running = true;
+            woken = false;
+            work = round;
+        }
+        kind.execute(() -> run(work));
+    }
+
+    private void run(AsyncRound work) {
+        long beganNanos = System.nanoTime();
+        CompletionStage<Long> result;
+        try {
+            result = ended ? CompletableFuture.completedFuture(0L) : work.begin();
+        } catch (Exception | Error e) {
+            result = CompletableFuture.failedFuture(e);
+        }
+        result.whenComplete((pauseMs, failure) -> {
+            long nextMs = kind.periodMs();
+            try {
+                nextMs = failure == null ? onSuccess(pauseMs) : onFailed(failure);
+            } finally {
+                long restMs = TimeUnit.NANOSECONDS.toMillis(kind.restPerWork() * (System.nanoTime() - beganNanos));
+                pauseFor(Math.max(nextMs, restMs));
+            }
+        });
+    }
+
+    private long onSuccess(long pauseMs) {
+        if (!ended) {
+            failures.onSuccess();
+        }
+        retryMs = kind.periodMs();
+        return pauseMs;
+    }
+
+    private long onFailed(Throwable thrown) {
+        Throwable failure =
+                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        failureListener.accept(failure);
+        if (!ended) {
+            failures.onFailure(failure, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        }
+        retryMs = Math.min(kind.periodMs(), retryMs + retryMs / 4);
+        return retryMs;
+    }
+}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Unfitness(Code code, String text) {
-    /** Each code has a value of the same name in {@code UnfitCode} of {@code controller.proto}. */
+    /** Each code has a value of the same name in {@code UnfitCode} of {@code words.proto}. */
     public enum Code {
         /** The broker gives only a text. */
         OTHER,

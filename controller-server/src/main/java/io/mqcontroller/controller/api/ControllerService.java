@@ -11,6 +11,7 @@ import io.mqcontroller.controller.state.Lifecycle;
 import io.mqcontroller.controller.state.MessageLoss;
 import io.mqcontroller.controller.state.Refusal;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.StartingBroker;
@@ -204,7 +205,7 @@ public interface ControllerService {
             AckRule ackRule,
             boolean learner,
             boolean resigns,
-            String unfit,
+            Optional<Unfitness> unfit,
             AgentStatus status,
             HandOverReport handOver,
             long registeredMs,

@@ -8,6 +8,7 @@ import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
 import io.mqcontroller.controller.state.Replica;
+import io.mqcontroller.controller.state.Unfitness;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -181,8 +182,19 @@ public record GroupAssessment(
                 .orElse(finding);
     }
 
+    /** Why the replica should not be master: what the agents' checks have found, or else what its own agent reports. */
+    public Optional<Unfitness> unfitnessOf(BrokerId id) {
+        return measuredObstacle(id)
+                .map(text -> new Unfitness(
+                        isSoundMember(id) && health().isReadOnlySlave(id)
+                                ? Unfitness.Code.READ_ONLY
+                                : Unfitness.Code.CHECK_FAILED,
+                        text))
+                .or(() -> RejectedHistory.of(this).causeOf(id));
+    }
+
     /** What the agents' checks have found that keeps a fit member from taking over, or another replica from replicating. */
-    public Optional<String> measuredObstacle(BrokerId id) {
+    private Optional<String> measuredObstacle(BrokerId id) {
         return isSoundMember(id) ? health().whyUnready(id) : health().whyMasterIsUnreachable(id);
     }
 
@@ -237,7 +249,7 @@ public record GroupAssessment(
 
     private Explanation explain(BrokerId id) {
         return EligibilityReport.explain(
-                group, live, id, RejectedHistory.of(this).causeOf(id));
+                group, live, id, Unfitness.textOf(RejectedHistory.of(this).causeOf(id)));
     }
 
     /** Whether the master's agent can pause writes until a slave has caught up. */

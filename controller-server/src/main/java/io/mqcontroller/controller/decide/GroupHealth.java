@@ -31,7 +31,8 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
         HealthFacts own = facts.apply(id);
         if (group.isMaster(id)) {
             return Optional.empty();
-        } else if (own.readOnly() && !members().map(facts).allMatch(HealthFacts::readOnly)) {
+        } else if (isReadOnlySlave(id)) {
+            // mqctl up to 0.6.0 knows no codes, and compares this sentence.
             return Optional.of(readOnly(id));
         } else if (own.deliveries().writeOnly()
                 && !members().allMatch(other -> facts.apply(other).deliveries().writeOnly())) {
@@ -46,6 +47,11 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
             return failures(id, Optional.empty()).findFirst();
         }
         return members().flatMap(witness -> failures(witness, Optional.of(id))).findFirst();
+    }
+
+    /** Whether the slave would reject sends as master, unlike another member. */
+    boolean isReadOnlySlave(BrokerId id) {
+        return facts.apply(id).readOnly() && !members().map(facts).allMatch(HealthFacts::readOnly);
     }
 
     /** Whether the first replica is known to sync its commit log much faster than the second. */
@@ -184,7 +190,7 @@ public record GroupHealth(BrokerGroup group, Function<BrokerId, HealthFacts> fac
     }
 
     /** The obstacle of a slave that an operator has closed for writes. */
-    public static String readOnly(BrokerId id) {
+    private static String readOnly(BrokerId id) {
         return "the brokerPermission of replica " + id + " forbids writes";
     }
 

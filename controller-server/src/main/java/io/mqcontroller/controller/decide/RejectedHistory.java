@@ -6,6 +6,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupProblem;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.Unfitness;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,13 +16,13 @@ import org.jspecify.annotations.NullMarked;
  * Names the master as the suspect when all live slaves reject the history of its commit log. A slave compares only two logs, so it
  * cannot know which is the group's. The group's problems keep their codes, on which alerts depend.
  *
- * @param unfit the cause that a replica's agent reports, or ""
+ * @param unfit the cause that a replica's agent reports
  */
 @NullMarked
-public record RejectedHistory(BrokerGroup group, LivenessView live, Function<BrokerId, String> unfit) {
+public record RejectedHistory(BrokerGroup group, LivenessView live, Function<BrokerId, Optional<Unfitness>> unfit) {
     public static final String RUNBOOK = "wrong-volume";
 
-    /** Agents of all releases report a rejection with these words, and with no code. */
+    /** {@code mqctl} up to 0.6.0 knows no codes, and searches for these words. */
     private static final String REJECTION = "its commit log has another history than its master's";
 
     public static RejectedHistory of(GroupAssessment assessment) {
@@ -29,10 +30,6 @@ public record RejectedHistory(BrokerGroup group, LivenessView live, Function<Bro
                 assessment.group(),
                 assessment.live(),
                 id -> assessment.agents().apply(id).unfit());
-    }
-
-    public static boolean isRejection(String cause) {
-        return cause.contains(REJECTION);
     }
 
     /** Makes a suspect master the cause of the lack of in-sync slaves. */
@@ -45,11 +42,11 @@ public record RejectedHistory(BrokerGroup group, LivenessView live, Function<Bro
     }
 
     /** The cause to show for a replica. An older agent's own text advises a rebuild of the slave. */
-    public String causeOf(BrokerId id) {
-        String cause = unfit.apply(id);
-        return isRejection(cause)
-                ? suspect().map(master -> REJECTION + "; " + advice(master)).orElse(cause)
-                : cause;
+    Optional<Unfitness> causeOf(BrokerId id) {
+        Optional<BrokerId> master = rejects(id) ? suspect() : Optional.empty();
+        return master.isPresent()
+                ? Unfitness.Code.LOG_FOREIGN.because(REJECTION + "; " + advice(master.get()))
+                : unfit.apply(id);
     }
 
     /** What follows the group's name in the report of a problem whose cause is a suspect master; empty for other problems. */
@@ -66,9 +63,12 @@ public record RejectedHistory(BrokerGroup group, LivenessView live, Function<Bro
         List<BrokerId> witnesses = group.replicas().keySet().stream()
                 .filter(id -> !group.isMaster(id) && live.isAlive(id))
                 .toList();
-        boolean unanimous =
-                !witnesses.isEmpty() && witnesses.stream().map(unfit).allMatch(RejectedHistory::isRejection);
+        boolean unanimous = !witnesses.isEmpty() && witnesses.stream().allMatch(this::rejects);
         return group.master().filter(master -> unanimous);
+    }
+
+    private boolean rejects(BrokerId id) {
+        return Unfitness.Code.LOG_FOREIGN.isCodeOf(unfit.apply(id));
     }
 
     private static boolean lacksSlaves(Reason reason) {

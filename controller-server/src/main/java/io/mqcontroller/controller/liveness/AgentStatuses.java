@@ -15,6 +15,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.StoreCondition;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.ClockReading;
 import io.mqcontroller.proto.controller.LogComparison;
@@ -50,7 +51,7 @@ public final class AgentStatuses {
 
         private boolean knowsHandOver;
         private long registeredMs;
-        private String unfit = "";
+        private Optional<Unfitness> unfit = Optional.empty();
         private final ReplicaClock clock = new ReplicaClock();
 
         /** Whether the clock of another replica differed at the newest heartbeat. */
@@ -174,9 +175,9 @@ public final class AgentStatuses {
     }
 
     /** Why the replica should not be master, as its agent reported last; empty: no reason. */
-    public String unfit(ReplicaKey key) {
+    public Optional<Unfitness> unfit(ReplicaKey key) {
         Said said = agents.get(key);
-        return said == null ? "" : said.unfit;
+        return said == null ? Optional.empty() : said.unfit;
     }
 
     /** What the agents of the replica and of its master have last reported about it. */

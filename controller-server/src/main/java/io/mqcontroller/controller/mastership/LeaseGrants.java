@@ -11,6 +11,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Promotion;
+import io.mqcontroller.controller.state.Unfitness;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -61,7 +62,7 @@ public final class LeaseGrants {
                             .or(heartbeat.handOver()::successor)
                             .map(BrokerId::toString)
                             .orElse("anybody"),
-                    heartbeat.unfit());
+                    Unfitness.textOf(heartbeat.unfit()));
         }
     }
 

@@ -18,6 +18,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupKey;
 import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.Unfitness;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -247,7 +248,7 @@ public final class SwitchOvers implements LeaderTask {
     }
 
     private void onNotPromoted(Promoting waiting, MetadataRecord.MasterChanged changed) {
-        String cause = agents.unfit(new ReplicaKey(changed.group(), waiting.to));
+        String cause = Unfitness.textOf(agents.unfit(new ReplicaKey(changed.group(), waiting.to)));
         if (!waiting.changed && cause.isEmpty()) {
             refuse(waiting.answer, overtaken(waiting.to, changed));
             return;

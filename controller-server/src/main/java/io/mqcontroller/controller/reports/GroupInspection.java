@@ -13,7 +13,6 @@ import io.mqcontroller.controller.decide.ElectionPolicy.Ballot;
 import io.mqcontroller.controller.decide.EligibilityReport;
 import io.mqcontroller.controller.decide.GroupAssessment;
 import io.mqcontroller.controller.decide.LossAccounting;
-import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.decide.SurvivalRules;
 import io.mqcontroller.controller.liveness.AgentStatuses;
 import io.mqcontroller.controller.liveness.LivenessDetails;
@@ -39,6 +38,7 @@ import io.mqcontroller.controller.state.MetadataRecord;
 import io.mqcontroller.controller.state.Replica;
 import io.mqcontroller.controller.state.ReplicaReport;
 import io.mqcontroller.controller.state.Survival;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentRole;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.Assessment;
@@ -47,6 +47,7 @@ import io.mqcontroller.proto.controller.Eligibility;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.GroupsReply;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -249,8 +250,8 @@ public final class GroupInspection {
         ReplicaReport report = assessment.live().of(id);
         LivenessDetails life = liveness.lifeOf(key);
         Explanation notElectable = assessment.whyNotElectable(id);
-        String unfit = assessment.measuredObstacle(id).orElseGet(() -> RejectedHistory.of(assessment)
-                .causeOf(id));
+        Optional<Unfitness> unfitness = assessment.unfitnessOf(id);
+        String unfit = Unfitness.textOf(unfitness);
         Explanation notInSync = whyNotInSync(group, id, report.alive(), unfit);
         ReplicaDetails.Builder message = ReplicaDetails.newBuilder()
                 .setBrokerId(id.value())
@@ -277,6 +278,7 @@ public final class GroupInspection {
                 .setDrainedAtWallMs(replica.drainedAtWallMs())
                 .setLacksBacklog(assessment.lacksBacklog(id))
                 .setLag(StateMessages.of(group.isMaster(id) ? SlaveLag.UNKNOWN : lags.of(group, id, clock.nowMs())));
+        unfitness.ifPresent(cause -> message.setUnfitCode(UnfitCode.valueOf("UNFIT_" + cause.code())));
         if (report.alive() && agents.registeredMs(key) > 0) {
             message.setRegisteredMs(agents.registeredMs(key) + report.silentMs());
         }

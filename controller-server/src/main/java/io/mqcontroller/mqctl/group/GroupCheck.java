@@ -1,7 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
-import io.mqcontroller.controller.decide.GroupHealth;
-import io.mqcontroller.controller.state.BrokerId;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.proto.config.Plural;
 import io.mqcontroller.proto.controller.GroupDetails;
@@ -9,6 +8,7 @@ import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.proto.controller.LagSource;
 import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.SlaveLag;
+import io.mqcontroller.wire.UnfitnessReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
 
     /** Whether the replica is a sound slave that would reject sends as master, unlike another member. */
     public static boolean isReadOnlySlave(ReplicaDetails replica) {
-        return replica.getUnfit().equals(GroupHealth.readOnly(new BrokerId(replica.getBrokerId())));
+        return Unfitness.Code.READ_ONLY.isCodeOf(UnfitnessReader.read(replica));
     }
 
     /** The first thing that is wrong with it: the others follow from that, as a rule. */

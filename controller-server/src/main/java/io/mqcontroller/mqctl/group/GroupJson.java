@@ -50,6 +50,7 @@ final class GroupJson {
                     "learner",
                     "notElectableReason",
                     "notInSyncReason",
+                    "unfitCode",
                     "logComparison",
                     "knownMaxOffset")
             .omit("brokerVersion", "brokerVersionWarning", "servesTruncations", "registeredMs", "certificateExpiryMs");

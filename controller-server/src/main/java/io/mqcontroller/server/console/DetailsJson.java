@@ -85,7 +85,7 @@ final class DetailsJson {
                     "drained",
                     "drainedAtWallMs")
             .omit("zone", "unfit", "rejectedCopies", "cutOff", "logComparison", "knownMaxOffset", "servesTruncations")
-            .omit("brokerVersion", "brokerVersionWarning", "registeredMs", "certificateExpiryMs", "work");
+            .omit("brokerVersion", "brokerVersionWarning", "registeredMs", "certificateExpiryMs", "work", "unfitCode");
 
     private static final JsonView<GroupDetails> GROUP = JsonView.of(GroupDetails.getDefaultInstance())
             .group("name", GroupDetails::getGroup)

@@ -55,6 +55,7 @@ import io.mqcontroller.proto.controller.TruncationAction;
 import io.mqcontroller.proto.controller.TruncationRequest;
 import io.mqcontroller.raft.transport.HostPort;
 import io.mqcontroller.server.port.BadRequestException;
+import io.mqcontroller.wire.UnfitnessReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +164,7 @@ public final class AgentRequests {
                         : AckRule.WEAKER,
                 request.getLearner(),
                 request.getResigns(),
-                cut(request.getUnfit()),
+                UnfitnessReader.read(request.getUnfitCode(), cut(request.getUnfit())),
                 statuses.bound(request.getStatus()),
                 handOver(request),
                 Math.max(0, request.getRegisteredMs()),

@@ -11,16 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mqcontroller.controller.decide.GroupAssessment.Finding;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.LivenessView;
+import io.mqcontroller.controller.state.Unfitness;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class RejectedHistoryTest {
-    /** As the agent of 0.5.0 reports it. */
-    private static final String CAUSE =
-            "its commit log has another history than its master's: their epochs agree, but the"
-                    + " messages at offset 0 differ. After a foreign store, a wrong backup or an unmodified master, run mqctl group rebuild";
+    private static final Optional<Unfitness> CAUSE =
+            Unfitness.Code.LOG_FOREIGN.because("the logs differ; run mqctl group rebuild");
 
     private static final Finding TOO_FEW = new Finding(Reason.TOO_FEW_IN_SYNC, List.of(id(2), id(3)));
 
@@ -28,8 +28,12 @@ class RejectedHistoryTest {
     void theMasterIsTheSuspectIfAllLiveSlavesRejectIt() {
         for (RejectedHistory history : List.of(rejectedBy(alive(1, 2, 3), 2, 3), rejectedBy(alive(1, 2), 2))) {
             assertEquals(new Finding(Reason.TOO_FEW_IN_SYNC, List.of(id(1))), history.blame(TOO_FEW));
-            String cause = history.causeOf(id(2));
-            assertTrue(cause.contains("master 1") && RejectedHistory.isRejection(cause), cause);
+            assertTrue(Unfitness.Code.LOG_FOREIGN.isCodeOf(history.causeOf(id(2))));
+            String cause = Unfitness.textOf(history.causeOf(id(2)));
+            assertTrue(cause.contains("master 1"), cause);
+            assertTrue(
+                    cause.contains("its commit log has another history than its master's"),
+                    "released tools search for these words");
             assertFalse(cause.contains("rebuild"), cause);
         }
     }
@@ -49,6 +53,6 @@ class RejectedHistoryTest {
     }
 
     private static RejectedHistory rejectedBy(LivenessView live, long... slaves) {
-        return new RejectedHistory(group(3, 1, 1), live, id -> ids(slaves).contains(id) ? CAUSE : "");
+        return new RejectedHistory(group(3, 1, 1), live, id -> ids(slaves).contains(id) ? CAUSE : Optional.empty());
     }
 }

@@ -17,6 +17,7 @@ import io.mqcontroller.controller.state.BrokerGroup;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.StoreCondition;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.DurabilitySettings;
 import io.mqcontroller.proto.controller.SlaveStatus;
@@ -61,6 +62,7 @@ final class Agents {
         boolean learner;
         boolean resigns;
         String unfit = "";
+        Unfitness.Code unfitCode = Unfitness.Code.OTHER;
         AgentStatus status = status(List.of());
         HandOverReport handOver = HandOverReport.NONE;
         int knownEpoch;
@@ -134,7 +136,7 @@ final class Agents {
                     rule,
                     learner,
                     resigns,
-                    unfit,
+                    unfitCode.because(unfit),
                     statusWithClock(),
                     handOver,
                     registeredMs,

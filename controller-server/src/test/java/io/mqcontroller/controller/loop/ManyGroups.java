@@ -398,7 +398,7 @@ final class ManyGroups {
                 AckRule.WEAKER,
                 false,
                 false,
-                "",
+                Optional.empty(),
                 AgentStatus.newBuilder()
                         .setLeaseRemainingMs(1_500)
                         .addAllSlaves(slaves)

@@ -13,8 +13,10 @@ import io.mqcontroller.proto.controller.FailedAddress;
 import io.mqcontroller.proto.controller.HeldFiles;
 import io.mqcontroller.proto.controller.OverdueAges;
 import io.mqcontroller.proto.controller.PullCounts;
+import io.mqcontroller.proto.controller.ReplicaDetails;
 import io.mqcontroller.proto.controller.ReplicaHealth;
 import io.mqcontroller.proto.controller.SendCounts;
+import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -134,6 +136,9 @@ class MeasuredHealthTest {
     void aReadOnlySlaveIsStillElectedIfThereIsNoOtherAndIsReported() {
         report(healthy().setReadOnly(true), two, three);
         ctl.expect(0, "group describe g", "no replica could take over", "brokerPermission of replica 2");
+        ReplicaDetails slave = h.details("g").getReplicas(1);
+        assertEquals(UnfitCode.UNFIT_READ_ONLY, slave.getUnfitCode());
+        assertEquals("the brokerPermission of replica 2 forbids writes", slave.getUnfit(), "released tools compare it");
         one.kill();
         expectMaster(two);
         ctl.expect(0, "group describe g", "accepts no writes: the brokerPermission");

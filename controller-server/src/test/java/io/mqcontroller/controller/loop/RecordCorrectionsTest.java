@@ -11,6 +11,8 @@ import io.mqcontroller.controller.loop.Agents.Agent;
 import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.controller.state.SyncStateSet;
+import io.mqcontroller.controller.state.Unfitness;
+import io.mqcontroller.proto.controller.UnfitCode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,10 +131,14 @@ class RecordCorrectionsTest {
     @Test
     void unfitSlaveInTheSetIsAProblemWithItsCause() {
         all.get(1).unfit = "its master's port is closed";
+        all.get(1).unfitCode = Unfitness.Code.NO_ACCESS_TO_MASTER;
         agents.pass(2_000);
         assertEquals(Reason.REPLICA_UNFIT.name(), h.details("g").getProblem().getCode());
         assertEquals(
                 "its master's port is closed", h.details("g").getReplicas(1).getUnfit());
+        assertEquals(
+                UnfitCode.UNFIT_NO_ACCESS_TO_MASTER,
+                h.details("g").getReplicas(1).getUnfitCode());
         assertEquals(
                 List.of(new ReplicaProblem(CoreHarness.key("g"), new BrokerId(2), ReplicaProblem.Kind.UNFIT)),
                 h.core.view().problems().replicas());

@@ -19,6 +19,7 @@ import io.mqcontroller.controller.state.BrokerId;
 import io.mqcontroller.controller.state.Candidacy;
 import io.mqcontroller.controller.state.Limits;
 import io.mqcontroller.controller.state.Refusal;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.proto.controller.AgentStatus;
 import io.mqcontroller.proto.controller.AlterSyncStateSetRequest;
 import io.mqcontroller.proto.controller.ApplyBrokerIdRequest;
@@ -45,6 +46,7 @@ import io.mqcontroller.proto.controller.SlaveStatus;
 import io.mqcontroller.proto.controller.StartingBroker;
 import io.mqcontroller.proto.controller.StatusCode;
 import io.mqcontroller.proto.controller.SwitchOverRequest;
+import io.mqcontroller.proto.controller.UnfitCode;
 import io.mqcontroller.proto.frame.FrameDecoder;
 import io.mqcontroller.proto.frame.FrameWriter;
 import io.mqcontroller.raft.core.Configuration;
@@ -199,6 +201,7 @@ class AgentConnectionTest {
                                 .setDurableOffset(80)
                                 .setTailKept(true))
                         .setUnfit("disk\n\"full\"")
+                        .setUnfitCode(UnfitCode.UNFIT_STORE_FAILING)
                         .setStatus(AgentStatus.newBuilder()
                                 .setFencings(2)
                                 .setZone("zone-a")
@@ -241,7 +244,7 @@ class AgentConnectionTest {
                         AckRule.ALL_IN_SYNC,
                         false,
                         false,
-                        "disk  full ",
+                        Unfitness.Code.STORE_FAILING.because("disk  full "),
                         AgentStatus.newBuilder()
                                 .setLeaseRemainingMs(1_500)
                                 .setFencings(2)

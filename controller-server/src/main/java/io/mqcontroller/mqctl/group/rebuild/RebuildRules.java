@@ -3,10 +3,12 @@ package io.mqcontroller.mqctl.group.rebuild;
 import io.mqcontroller.controller.decide.RejectedHistory;
 import io.mqcontroller.controller.state.Explanation;
 import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.mqctl.group.GroupReports;
 import io.mqcontroller.proto.controller.GroupDetails;
 import io.mqcontroller.proto.controller.LogState;
 import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.wire.UnfitnessReader;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,7 +71,8 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
             return Optional.of("the master's commit log begins after unconsumed messages");
         } else if (!master.getUnfit().isEmpty() || master.getLogComparison().getState() == LogState.LOG_DAMAGED) {
             return Optional.of("the master's store is not intact");
-        } else if (RejectedHistory.isRejection(replica.getUnfit()) && group.getSyncStateSetCount() == 1) {
+        } else if (Unfitness.Code.LOG_FOREIGN.isCodeOf(UnfitnessReader.read(replica))
+                && group.getSyncStateSetCount() == 1) {
             return Optional.of("it rejects the commit log of master " + master.getBrokerId()
                     + ", which no in-sync slave confirms (runbook " + RejectedHistory.RUNBOOK + ")");
         } else if (group.getLossesList().stream()

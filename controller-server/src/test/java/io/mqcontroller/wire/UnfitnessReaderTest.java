@@ -1,0 +1,62 @@
+package io.mqcontroller.wire;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.controller.state.Unfitness.Code;
+import io.mqcontroller.proto.controller.ReplicaDetails;
+import io.mqcontroller.proto.controller.UnfitCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class UnfitnessReaderTest {
+    /** As the agent of 0.5.0 reports it. */
+    private static final String FOREIGN =
+            "its commit log has another history than its master's: their epochs agree, but the"
+                    + " messages at offset 0 differ. After a foreign store, a wrong backup or an unmodified master, run mqctl group rebuild";
+
+    @Test
+    void theWireAndTheControllerHaveTheSameCodes() {
+        assertEquals(
+                List.of(Code.values()),
+                Stream.of(UnfitCode.values())
+                        .filter(sent -> sent != UnfitCode.UNFIT_UNSPECIFIED && sent != UnfitCode.UNRECOGNIZED)
+                        .map(sent -> codeOf(sent, "text"))
+                        .toList());
+    }
+
+    @Test
+    void aTextWithoutACodeIsRecognisedByItsReleasedWords() {
+        assertEquals(Code.LOG_FOREIGN, codeOf(UnfitCode.UNFIT_UNSPECIFIED, FOREIGN));
+        assertEquals(
+                Code.READ_ONLY,
+                codeOf(UnfitCode.UNFIT_UNSPECIFIED, "the brokerPermission of replica 12 forbids writes"));
+        assertEquals(Code.OTHER, codeOf(UnfitCode.UNFIT_UNSPECIFIED, "its disk is full"));
+    }
+
+    @Test
+    void aTextWithACodeIsNotSearched() {
+        assertEquals(Code.STATE_INCOMPLETE, codeOf(UnfitCode.UNFIT_STATE_INCOMPLETE, FOREIGN));
+    }
+
+    @Test
+    void aCodeOfANewerSenderStillMakesTheReplicaUnfit() {
+        ReplicaDetails replica = ReplicaDetails.newBuilder()
+                .setUnfit("why")
+                .setUnfitCodeValue(1_000)
+                .build();
+        assertEquals(Code.OTHER.because("why"), UnfitnessReader.read(replica));
+    }
+
+    @Test
+    void aReplicaWithoutATextIsFit() {
+        assertEquals(Optional.empty(), UnfitnessReader.read(ReplicaDetails.getDefaultInstance()));
+    }
+
+    private static Code codeOf(UnfitCode sent, String text) {
+        return UnfitnessReader.read(sent, text).orElseThrow().code();
+    }
+}

@@ -22,11 +22,6 @@ export const STATES = {
 
 const SEVERITIES = Object.keys(STATES);
 
-/** The state for the leader's worst problem of a group: by its code, or else by its effect. */
-const BY_CODE = { ONE_REPLICA: 'single', REPLICA_DEAD: 'behind', REPLICA_NOT_IN_SYNC: 'behind' };
-const BY_EFFECT = { NO_WRITES: 'rejects', LOST_MESSAGES: 'lost', DAMAGED_LOG: 'damaged', LOW_DISK_SPACE: 'risk', NO_SUCCESSOR: 'risk',
-  NO_FAILOVER: 'paused', FAILING_SENDS: 'failing', FAILING_DELIVERIES: 'stuck', DROPPED_MESSAGES: 'lost' };
-
 /** The machine that a replica is on: the host part of its address. */
 export const hostOf = (replica) => replica.address.slice(0, replica.address.lastIndexOf(':'));
 
@@ -54,8 +49,9 @@ function stateOf(group) {
   if (group.master === null) return group.everElected ? 'none' : 'fresh';
   const replicas = new Map(group.replicas.map((replica) => [replica.id, replica]));
   if (replicas.get(group.master)?.alive === false) return 'dead';
-  if (group.lost && !['NO_WRITES', 'FAILING_SENDS', 'FAILING_DELIVERIES'].includes(group.problem?.effect)) return 'lost';
-  if (group.problem) return BY_CODE[group.problem.code] ?? BY_EFFECT[group.problem.effect] ?? 'degraded';
+  // The worst problem brings its state along. An open loss is known without a leader too.
+  const found = SEVERITIES.find((state) => state === group.problem?.state || (state === 'lost' && group.lost));
+  if (found) return found;
   if (group.replicas.some((replica) => replica.alive === false || replica.lagMs || replica.lagBytes)) return 'behind';
   return group.replicas.some((replica) => replica.alive === null) ? 'unknown' : 'ok';
 }

@@ -56,7 +56,11 @@ final class ProblemWords {
                         + (problem.detail().isEmpty() ? "" : ": " + problem.detail()))
                 .setDetail(problem.detail())
                 .addAllSteps(words.steps(mentioned))
-                .setRunbook(site + RUNBOOKS + (suspect.isPresent() ? RejectedHistory.RUNBOOK : words.runbook()))
+                .setRunbook(site
+                        + RUNBOOKS
+                        + (suspect.isPresent()
+                                ? RejectedHistory.RUNBOOK
+                                : problem.reason().alert().runbook()))
                 .setMaster(StateMessages.id(group.master()))
                 .addAllSyncStateSet(StateMessages.ids(group.syncStateSet().members()));
         mentioned.forEach(id -> message.addReplicasBuilder()
@@ -368,25 +372,6 @@ final class ProblemWords {
                     "mqctl group clean " + name + " --all --yes",
                     "The controllers delete their record of the group permanently."));
         }
-    }
-
-    private String runbook() {
-        return switch (problem.reason()) {
-            case NO_MASTER, ELECTION_WAITS, FIRST_ELECTION_WAITS -> "BrokerGroupWithoutMaster";
-            case MASTER_NOT_CONFIRMED -> "MasterNotConfirmed";
-            case TOO_FEW_IN_SYNC, TOO_FEW_AFTER_FAILOVER -> "TooFewInSyncReplicas";
-            case IDENTITY_CONFLICT -> "BrokerIdentityConflict";
-            case MESSAGES_LOST, MESSAGES_DROPPED -> "MessagesLost";
-            case PULLS_FAIL, DELIVERIES_OVERDUE -> "DeliveriesFail";
-            case FAILOVER_PAUSED, ELECTIONS_PAUSED -> "ElectionsPaused";
-            case REPLICA_UNFIT -> "SlaveUnfit";
-            case MASTER_READ_ONLY, SENDS_FAIL, NO_ROUTE, CHECK_FAILED -> "SendsFail";
-            case STORE_REJECTS_WRITES -> "BrokerStoreRejectsWrites";
-            case DISK_NEARLY_FULL -> "BrokerDiskNearlyFull";
-            case LOG_DAMAGED -> "LogDamaged";
-            case NO_OTHER_IN_SYNC, ONE_REPLICA, REPLICA_NOT_IN_SYNC -> "SyncStateSetOfOne";
-            case REPLICA_DEAD -> "ReplicaDead";
-        };
     }
 
     /** The text as one word for a shell: a broker may call itself whatever it likes. */

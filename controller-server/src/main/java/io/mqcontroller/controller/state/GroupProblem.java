@@ -1,5 +1,6 @@
 package io.mqcontroller.controller.state;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -72,26 +73,106 @@ public record GroupProblem(
         }
     }
 
+    /** What a problem means for {@code mqctl health}, which asks whether groups serve their clients now. */
+    public enum Health {
+        PASSES,
+        /** It exits with 1. */
+        FAILS
+    }
+
+    /** The state of a group in {@code mqctl}. Its name is a value of the JSON. */
+    public enum State {
+        /** It accepts writes, and nothing speaks against a replica. */
+        OK,
+        /** It accepts writes, but a replica is missing, dead, unfit, corrupt, copied or not in the SyncStateSet. */
+        DEGRADED,
+        /** It waits for its first election. */
+        NEW,
+        /** It has no master that is alive and accepts writes. */
+        NO_MASTER
+    }
+
+    /** The state of a group in the console: a key of {@code STATES} in {@code model.js}, which has its label and its color. */
+    public enum Console {
+        REJECTS,
+        FAILING,
+        STUCK,
+        LOST,
+        FRESH,
+        DAMAGED,
+        RISK,
+        PAUSED,
+        SINGLE,
+        BEHIND,
+        DEGRADED;
+
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What a problem means for {@code mqctl group check}, and for the rolls and rebuilds that wait for a sound group. */
+    public enum Check {
+        /** They examine each replica, with their own limits for heartbeats and lag. */
+        BY_REPLICAS,
+        /** The check exits with 1. A roll or a rebuild continues, because it may be the remedy or the intended cause. */
+        FAILS,
+        /** The check exits with 1, and a roll or a rebuild waits. */
+        BLOCKS
+    }
+
+    /**
+     * Names the alert in {@code conf/prometheus/rules.yml} that reports a problem, and the page that says what to do.
+     *
+     * @param runbook in {@code docs/runbooks}, without the extension
+     */
+    public record Alert(Optional<String> name, String runbook) {
+        static Alert of(String name) {
+            return new Alert(Optional.of(name), name);
+        }
+
+        static Alert none(String runbook) {
+            return new Alert(Optional.empty(), runbook);
+        }
+
+        Alert withRunbook(String other) {
+            return new Alert(name, other);
+        }
+    }
+
     /** What a problem does to the users of a group; the worst first. */
     public enum Effect {
-        NO_WRITES(Severity.CRITICAL),
-        FAILING_SENDS(Severity.CRITICAL),
-        FAILING_DELIVERIES(Severity.CRITICAL),
-        LOST_MESSAGES(Severity.CRITICAL),
-        DROPPED_MESSAGES(Severity.CRITICAL),
-        NO_FIRST_MASTER(Severity.WARNING),
-        DAMAGED_LOG(Severity.WARNING),
-        LOW_DISK_SPACE(Severity.WARNING),
-        NO_SUCCESSOR(Severity.WARNING),
-        DUPLICATE_IDENTITY(Severity.WARNING),
-        NO_FAILOVER(Severity.WARNING),
-        NOT_WHOLE(Severity.INFO),
-        FAILED_CHECK(Severity.INFO);
+        NO_WRITES(Severity.CRITICAL, Health.FAILS),
+        FAILING_SENDS(Severity.CRITICAL, Health.FAILS),
+        FAILING_DELIVERIES(Severity.CRITICAL, Health.FAILS),
+        LOST_MESSAGES(Severity.CRITICAL, Health.PASSES),
+        DROPPED_MESSAGES(Severity.CRITICAL, Health.PASSES),
+        NO_FIRST_MASTER(Severity.WARNING, Health.PASSES),
+        DAMAGED_LOG(Severity.WARNING, Health.PASSES),
+        LOW_DISK_SPACE(Severity.WARNING, Health.PASSES),
+        NO_SUCCESSOR(Severity.WARNING, Health.PASSES),
+        DUPLICATE_IDENTITY(Severity.WARNING, Health.PASSES),
+        NO_FAILOVER(Severity.WARNING, Health.PASSES),
+        NOT_WHOLE(Severity.INFO, Health.PASSES),
+        FAILED_CHECK(Severity.INFO, Health.PASSES);
 
         private final Severity severity;
+        private final Health health;
 
-        Effect(Severity severity) {
+        Effect(Severity severity, Health health) {
             this.severity = severity;
+            this.health = health;
+        }
+
+        /** Returns empty for a code that only a newer leader knows. */
+        public static Optional<Effect> of(String code) {
+            return Arrays.stream(values())
+                    .filter(effect -> effect.name().equals(code))
+                    .findFirst();
+        }
+
+        public Health health() {
+            return health;
         }
 
         public Severity severity() {
@@ -99,65 +180,110 @@ public record GroupProblem(
         }
     }
 
-    /** Reason of a problem; the worst first. Its name is a code that users rely on. */
+    /**
+     * Lists all problems, the worst first, with what each means for every tool. Tools look a problem up here, and do not classify it
+     * themselves. Its name is a code that users rely on. {@code ProblemTableTest} compares the table with the alerts and the docs.
+     */
     public enum Reason {
         /** It had a master; none is alive, and no replica can be elected. */
-        NO_MASTER(Effect.NO_WRITES),
+        NO_MASTER(
+                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("BrokerGroupWithoutMaster")),
         /** Its master is gone, and automatic elections are paused. */
-        FAILOVER_PAUSED(Effect.NO_WRITES),
+        FAILOVER_PAUSED(
+                Effect.NO_WRITES,
+                State.NO_MASTER,
+                Console.REJECTS,
+                Check.BLOCKS,
+                Alert.of("BrokerGroupWithoutMaster").withRunbook("ElectionsPaused")),
         /** Its master is gone, and another replica is about to be elected. */
-        ELECTION_WAITS(Effect.NO_WRITES),
+        ELECTION_WAITS(
+                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("BrokerGroupWithoutMaster")),
         /** Its recorded master is alive, but does not report that it accepts writes under the recorded epoch. */
-        MASTER_NOT_CONFIRMED(Effect.NO_WRITES),
+        MASTER_NOT_CONFIRMED(
+                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("MasterNotConfirmed")),
         /** Its master rejects sends, because its disk is full or has failed, and no replica is fit to replace it. */
-        STORE_REJECTS_WRITES(Effect.NO_WRITES),
+        STORE_REJECTS_WRITES(
+                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("BrokerStoreRejectsWrites")),
 
         /** Its master rejects sends, because fewer replicas than {@code minInSyncReplicas} are in sync. */
-        TOO_FEW_IN_SYNC(Effect.NO_WRITES),
+        TOO_FEW_IN_SYNC(
+                Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.BLOCKS, Alert.of("TooFewInSyncReplicas")),
         /** The {@code brokerPermission} of its master forbids writes. */
-        MASTER_READ_ONLY(Effect.NO_WRITES),
+        MASTER_READ_ONLY(Effect.NO_WRITES, State.NO_MASTER, Console.REJECTS, Check.FAILS, Alert.of("SendsFail")),
         /** Most valid sends have failed for several seconds, whatever the cause. */
-        SENDS_FAIL(Effect.FAILING_SENDS),
+        SENDS_FAIL(Effect.FAILING_SENDS, State.DEGRADED, Console.FAILING, Check.FAILS, Alert.of("SendsFail")),
         /** No name server gives producers a writable route to its master, or the master's address cannot be used. */
-        NO_ROUTE(Effect.FAILING_SENDS),
+        NO_ROUTE(Effect.FAILING_SENDS, State.DEGRADED, Console.FAILING, Check.FAILS, Alert.of("SendsFail")),
         /** Its master rejects most valid pulls and pops, or its {@code brokerPermission} forbids them. */
-        PULLS_FAIL(Effect.FAILING_DELIVERIES),
+        PULLS_FAIL(Effect.FAILING_DELIVERIES, State.DEGRADED, Console.STUCK, Check.FAILS, Alert.of("DeliveriesFail")),
         /** Its master has not delivered a timed, delayed or popped message, or checked a transaction, long after that was due. */
-        DELIVERIES_OVERDUE(Effect.FAILING_DELIVERIES),
+        DELIVERIES_OVERDUE(
+                Effect.FAILING_DELIVERIES, State.DEGRADED, Console.STUCK, Check.FAILS, Alert.of("DeliveriesFail")),
         /** It has an open loss of messages that may have been acknowledged. */
-        MESSAGES_LOST(Effect.LOST_MESSAGES),
+        MESSAGES_LOST(Effect.LOST_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** A replica has recently given up pending messages that were acknowledged. */
-        MESSAGES_DROPPED(Effect.DROPPED_MESSAGES),
+        MESSAGES_DROPPED(Effect.DROPPED_MESSAGES, State.OK, Console.LOST, Check.BY_REPLICAS, Alert.of("MessagesLost")),
         /** It has never had a master. */
-        FIRST_ELECTION_WAITS(Effect.NO_FIRST_MASTER),
+        FIRST_ELECTION_WAITS(
+                Effect.NO_FIRST_MASTER, State.NEW, Console.FRESH, Check.BLOCKS, Alert.none("BrokerGroupWithoutMaster")),
         /** The log of a replica holds damaged data. */
-        LOG_DAMAGED(Effect.DAMAGED_LOG),
+        LOG_DAMAGED(Effect.DAMAGED_LOG, State.DEGRADED, Console.DAMAGED, Check.BY_REPLICAS, Alert.of("LogDamaged")),
         /** The disk of a replica is close to the limit at which its store rejects sends. */
-        DISK_NEARLY_FULL(Effect.LOW_DISK_SPACE),
+        DISK_NEARLY_FULL(
+                Effect.LOW_DISK_SPACE, State.OK, Console.RISK, Check.BY_REPLICAS, Alert.of("BrokerDiskNearlyFull")),
 
         /** Besides the master no replica is alive, fit and in the SyncStateSet. */
-        NO_OTHER_IN_SYNC(Effect.NO_SUCCESSOR),
+        NO_OTHER_IN_SYNC(
+                Effect.NO_SUCCESSOR, State.DEGRADED, Console.RISK, Check.BY_REPLICAS, Alert.of("SyncStateSetOfOne")),
         /** A second broker runs with the identity of a replica, and is rejected. */
-        IDENTITY_CONFLICT(Effect.DUPLICATE_IDENTITY),
+        IDENTITY_CONFLICT(
+                Effect.DUPLICATE_IDENTITY,
+                State.DEGRADED,
+                Console.DEGRADED,
+                Check.BY_REPLICAS,
+                Alert.of("BrokerIdentityConflict")),
         /** An operator has paused its automatic elections. */
-        ELECTIONS_PAUSED(Effect.NO_FAILOVER),
+        ELECTIONS_PAUSED(Effect.NO_FAILOVER, State.OK, Console.PAUSED, Check.BY_REPLICAS, Alert.of("ElectionsPaused")),
         /** It has a single replica. */
-        ONE_REPLICA(Effect.NO_SUCCESSOR),
+        ONE_REPLICA(Effect.NO_SUCCESSOR, State.OK, Console.SINGLE, Check.BY_REPLICAS, Alert.of("SyncStateSetOfOne")),
         /** A slave could be elected, but would reject sends for its {@code minInSyncReplicas}. */
-        TOO_FEW_AFTER_FAILOVER(Effect.NO_SUCCESSOR),
+        TOO_FEW_AFTER_FAILOVER(
+                Effect.NO_SUCCESSOR,
+                State.DEGRADED,
+                Console.RISK,
+                Check.BY_REPLICAS,
+                Alert.none("TooFewInSyncReplicas")),
         /** A replica is dead, and others could take over. */
-        REPLICA_DEAD(Effect.NOT_WHOLE),
+        REPLICA_DEAD(Effect.NOT_WHOLE, State.DEGRADED, Console.BEHIND, Check.BY_REPLICAS, Alert.of("ReplicaDead")),
         /** A replica is alive and not in the SyncStateSet, and others could take over. */
-        REPLICA_NOT_IN_SYNC(Effect.NOT_WHOLE),
+        REPLICA_NOT_IN_SYNC(
+                Effect.NOT_WHOLE, State.DEGRADED, Console.BEHIND, Check.BY_REPLICAS, Alert.none("SyncStateSetOfOne")),
         /** A slave in the SyncStateSet is unfit or lacks unconsumed messages, and others could take over. */
-        REPLICA_UNFIT(Effect.NOT_WHOLE),
+        REPLICA_UNFIT(Effect.NOT_WHOLE, State.DEGRADED, Console.DEGRADED, Check.BY_REPLICAS, Alert.of("SlaveUnfit")),
         /** An agent cannot use a name server or another replica, its disk is slow, or its clock differs. */
-        CHECK_FAILED(Effect.FAILED_CHECK);
+        CHECK_FAILED(Effect.FAILED_CHECK, State.DEGRADED, Console.DEGRADED, Check.BY_REPLICAS, Alert.none("SendsFail"));
 
         private final Effect effect;
+        private final State state;
+        private final Console console;
+        private final Check check;
 
-        Reason(Effect effect) {
+        @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
+        private final Alert alert;
+
+        Reason(Effect effect, State state, Console console, Check check, Alert alert) {
             this.effect = effect;
+            this.state = state;
+            this.console = console;
+            this.check = check;
+            this.alert = alert;
+        }
+
+        /** Returns empty for "", and for a code that only a newer leader knows. */
+        public static Optional<Reason> of(String code) {
+            return Arrays.stream(values())
+                    .filter(reason -> reason.name().equals(code))
+                    .findFirst();
         }
 
         /** Whether the reason describes the replicas, unlike a loss or a pause. */
@@ -167,6 +293,22 @@ public record GroupProblem(
 
         public Effect effect() {
             return effect;
+        }
+
+        public State state() {
+            return state;
+        }
+
+        public Console console() {
+            return console;
+        }
+
+        public Check check() {
+            return check;
+        }
+
+        public Alert alert() {
+            return alert;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.controller.state.Unfitness;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.proto.config.Plural;
@@ -27,9 +28,6 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
     /** A roll may be the way in which an operator closes a group. */
     public static final GroupCheck OF_ROLL = new GroupCheck(DEFAULT.maxAge, DEFAULT.maxBehind, true);
 
-    /** An operator's choice, which hinders neither replication nor a switchover. */
-    static final String READ_ONLY = "MASTER_READ_ONLY";
-
     /** Returns what is wrong with the group and with the selected replicas. */
     public List<String> troublesOf(GroupDetails group, Predicate<ReplicaDetails> selected) {
         List<String> troubles = new ArrayList<>();
@@ -39,7 +37,7 @@ public record GroupCheck(Duration maxAge, long maxBehind, boolean acceptsReadOnl
                 GroupProblem problem = GroupReports.replicaProblem(group);
                 if (!GroupReports.hasLiveMaster(group)) {
                     troubles.add("the group has no live master");
-                } else if (!problem.getCode().equals(READ_ONLY)) {
+                } else if (GroupReports.checkOf(group) != Check.FAILS) {
                     troubles.add("the group " + GroupReports.withoutName(group, problem));
                 }
             }

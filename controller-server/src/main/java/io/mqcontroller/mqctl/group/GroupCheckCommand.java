@@ -1,5 +1,6 @@
 package io.mqcontroller.mqctl.group;
 
+import io.mqcontroller.controller.state.GroupProblem.Check;
 import io.mqcontroller.mqctl.client.Session;
 import io.mqcontroller.mqctl.client.SessionCommand;
 import io.mqcontroller.mqctl.client.Waiting;
@@ -7,7 +8,6 @@ import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Report;
 import io.mqcontroller.mqctl.report.Table;
 import io.mqcontroller.proto.controller.GroupDetails;
-import io.mqcontroller.proto.controller.GroupProblem;
 import io.mqcontroller.wire.client.CallException;
 import io.mqcontroller.wire.client.Controllers;
 import io.mqcontroller.wire.client.ExitCode;
@@ -122,11 +122,8 @@ public final class GroupCheckCommand extends SessionCommand {
     private List<String> troublesOf(GroupDetails group) {
         List<String> troubles =
                 new ArrayList<>(new GroupCheck(maxAge, maxBehind, false).troublesOf(group, replica -> true));
-        // These do not hold up a roll or a rebuild, which may be their remedy, or the reason for a closed route.
-        GroupProblem problem = GroupReports.replicaProblem(group);
-        if (List.of("SENDS_FAIL", "NO_ROUTE", "PULLS_FAIL", "DELIVERIES_OVERDUE", GroupCheck.READ_ONLY)
-                .contains(problem.getCode())) {
-            troubles.add("the group " + GroupReports.withoutName(group, problem));
+        if (GroupReports.checkOf(group) == Check.FAILS) {
+            troubles.add("the group " + GroupReports.withoutName(group, GroupReports.replicaProblem(group)));
         }
         return troubles;
     }

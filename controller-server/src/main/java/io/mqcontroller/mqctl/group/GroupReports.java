@@ -1,6 +1,9 @@
 package io.mqcontroller.mqctl.group;
 
 import io.mqcontroller.controller.decide.Survivors;
+import io.mqcontroller.controller.state.GroupProblem.Check;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
+import io.mqcontroller.controller.state.GroupProblem.State;
 import io.mqcontroller.mqctl.report.Cell;
 import io.mqcontroller.mqctl.report.Cell.Tone;
 import io.mqcontroller.mqctl.report.Pauses;
@@ -19,48 +22,43 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Renders broker groups as tables, lines and fields. */
 public final class GroupReports {
-    /** The problems that say nothing against a replica. */
-    private static final Set<String> NOT_DEGRADING =
-            Set.of("MESSAGES_LOST", "MESSAGES_DROPPED", "ELECTIONS_PAUSED", "ONE_REPLICA", "DISK_NEARLY_FULL");
-
     private GroupReports() {}
 
-    /** The state of a group in one word. */
-    public enum State {
-        OK(Tone.GOOD),
-        /** It takes writes, but a replica is missing, dead, unfit, corrupt, copied or not in the SyncStateSet. */
-        DEGRADED(Tone.WARNING),
-        /** It waits for its first election. */
-        NEW(Tone.WARNING),
-        /** It has no master that is alive and accepts writes. */
-        NO_MASTER(Tone.BAD);
-
-        private final Tone tone;
-
-        State(Tone tone) {
-            this.tone = tone;
-        }
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        }
-
-        Cell cell() {
-            return Cell.of(text(), tone);
-        }
-    }
-
+    /** The state of a group in one word. A problem that only a newer leader knows degrades it. */
     public static State stateOf(GroupDetails group) {
         if (!group.getAssessment().getAcceptsWrites()) {
             return group.getEverElected() ? State.NO_MASTER : State.NEW;
         }
-        return NOT_DEGRADING.containsAll(group.getAssessment().getProblemsList()) ? State.OK : State.DEGRADED;
+        boolean ok = group.getAssessment().getProblemsList().stream()
+                .allMatch(code -> Reason.of(code).map(Reason::state).orElse(State.DEGRADED) == State.OK);
+        return ok ? State.OK : State.DEGRADED;
+    }
+
+    private static String text(State state) {
+        return state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static Tone tone(State state) {
+        return switch (state) {
+            case OK -> Tone.GOOD;
+            case DEGRADED, NEW -> Tone.WARNING;
+            case NO_MASTER -> Tone.BAD;
+        };
+    }
+
+    /** Whether the leader has found this problem, even if it is not the worst. */
+    public static boolean has(GroupDetails group, Reason reason) {
+        return group.getAssessment().getProblemsList().contains(reason.name());
+    }
+
+    /** What the worst problem of the replicas means for a check. */
+    static Check checkOf(GroupDetails group) {
+        return Reason.of(replicaProblem(group).getCode()).map(Reason::check).orElse(Check.BY_REPLICAS);
     }
 
     static boolean hasLiveMaster(GroupDetails group) {
@@ -69,7 +67,7 @@ public final class GroupReports {
 
     /** Whether the leader finds no slave that is alive, in sync and fit. */
     static boolean lacksSuccessor(GroupDetails group) {
-        return group.getAssessment().getProblemsList().contains("NO_OTHER_IN_SYNC");
+        return has(group, Reason.NO_OTHER_IN_SYNC);
     }
 
     /** The worst problem apart from losses and pauses. Older leaders know neither, and report only one problem. */
@@ -147,11 +145,12 @@ public final class GroupReports {
     private static Cell stateCell(GroupDetails group) {
         State state = stateOf(group);
         if (state == State.NO_MASTER && hasLiveMaster(group)) {
-            return new Cell("no writes", state.text(), Tone.BAD);
+            return new Cell("no writes", text(state), Tone.BAD);
         }
-        boolean lost = Loss.recordedIn(group).stream().anyMatch(Loss::isOpen)
-                || group.getAssessment().getProblemsList().contains("MESSAGES_DROPPED");
-        return state == State.OK && lost ? new Cell("lost messages", state.text(), Tone.BAD) : state.cell();
+        boolean lost = Loss.recordedIn(group).stream().anyMatch(Loss::isOpen) || has(group, Reason.MESSAGES_DROPPED);
+        return state == State.OK && lost
+                ? new Cell("lost messages", text(state), Tone.BAD)
+                : Cell.of(text(state), tone(state));
     }
 
     /** Without its name, which stands in the same row. */
@@ -300,7 +299,7 @@ public final class GroupReports {
                     Problems.toneOf(group.getProblem().getSeverity()));
         }
         String name = Groups.name(group.getGroup());
-        return Cell.of(state == State.NO_MASTER ? name + " has no master" : name + " is " + state.text(), state.tone);
+        return Cell.of(state == State.NO_MASTER ? name + " has no master" : name + " is " + text(state), tone(state));
     }
 
     private static Table replicas(GroupDetails group) {

@@ -1,5 +1,7 @@
 package io.mqcontroller.mqctl.node;
 
+import io.mqcontroller.controller.state.GroupProblem;
+import io.mqcontroller.controller.state.GroupProblem.Effect;
 import io.mqcontroller.mqctl.report.Problems;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ElectionPause;
@@ -208,10 +210,12 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         return leader().filter(NodeStatusReply::hasPause).map(NodeStatusReply::getPause);
     }
 
-    private boolean allTakeWrites() {
+    /** The summary names the worst effect. One that only a newer leader knows fails if it is critical. */
+    private boolean allGroupsServe() {
         return problems()
-                .map(problems -> problems.getCritical() == 0
-                        || List.of("LOST_MESSAGES", "DROPPED_MESSAGES").contains(problems.getCode()))
+                .map(problems -> Effect.of(problems.getCode())
+                        .map(worst -> worst.health() == GroupProblem.Health.PASSES)
+                        .orElse(problems.getCritical() == 0))
                 .orElse(true);
     }
 
@@ -228,7 +232,7 @@ public record ClusterStatus(List<Node> nodes, List<Endpoint> strangers, boolean 
         if (leader().isEmpty()) {
             return Health.DOWN;
         }
-        return nodes.stream().allMatch(Node::isSound) && allTakeWrites() ? Health.OK : Health.DEGRADED;
+        return nodes.stream().allMatch(Node::isSound) && allGroupsServe() ? Health.OK : Health.DEGRADED;
     }
 
     /** What is wrong; empty if nothing is. */

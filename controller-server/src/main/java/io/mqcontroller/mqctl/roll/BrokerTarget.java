@@ -1,6 +1,7 @@
 package io.mqcontroller.mqctl.roll;
 
 import io.mqcontroller.controller.decide.Survivors;
+import io.mqcontroller.controller.state.GroupProblem.Reason;
 import io.mqcontroller.mqctl.group.Events;
 import io.mqcontroller.mqctl.group.GroupCheck;
 import io.mqcontroller.mqctl.group.GroupReports;
@@ -192,8 +193,7 @@ final class BrokerTarget implements RollTarget {
     /** A group whose downtime was allowed rejects writes while this target is down, which must not stop a resumed roll. */
     private Stream<String> troublesOfOthers(GroupDetails group) {
         Predicate<ReplicaDetails> others = replica -> !includes(group, replica);
-        if (!others(group).hasMinimum()
-                && group.getAssessment().getProblemsList().contains("TOO_FEW_IN_SYNC")) {
+        if (!others(group).hasMinimum() && GroupReports.has(group, Reason.TOO_FEW_IN_SYNC)) {
             return GroupCheck.OF_ROLL.troublesOfReplicas(group, others).stream()
                     .map(trouble -> Groups.name(group.getGroup()) + ": " + trouble);
         }

@@ -46,6 +46,7 @@ final class ProblemJson {
         json.writeStringField("severity", noted.severity().code());
         json.writeNumberField("since", noted.sinceWallMs());
         json.writeStringField("effect", noted.reason().effect().name());
+        json.writeStringField("state", noted.reason().console().code());
         json.writeEndObject();
     }
 }

@@ -26,8 +26,7 @@ record RebuildRules(GroupDetails group, ReplicaDetails replica) {
             return Optional.of("it is the master; switch over first");
         }
         Optional<ReplicaDetails> live = GroupReports.masterOf(group).filter(ReplicaDetails::getAlive);
-        if (live.isEmpty()
-                || group.getAssessment().getProblemsList().contains(GroupProblem.Reason.MASTER_NOT_CONFIRMED.name())) {
+        if (live.isEmpty() || GroupReports.has(group, GroupProblem.Reason.MASTER_NOT_CONFIRMED)) {
             return Optional.of(
                     "the group has no working master, and may need this store; see the runbook BrokerGroupWithoutMaster");
         }

@@ -75,7 +75,7 @@ record TestClass(Path path, String text, List<Set<String>> tests) {
         return found;
     }
 
-    /** The qualified name without the base package, such as {@code it.scenario.FailoverIT}. */
+    /** The qualified name without the base package, such as {@code it.scenario.failover.FailoverIT}. */
     String name() {
         String file = path.toString().replace("/java/io/mqcontroller/", "/java/");
         return file.substring(file.indexOf("/java/") + "/java/".length())

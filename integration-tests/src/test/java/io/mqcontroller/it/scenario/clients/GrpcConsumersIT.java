@@ -1,0 +1,104 @@
+package io.mqcontroller.it.scenario.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.fault.Failover;
+import io.mqcontroller.it.fault.Fault;
+import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.grpc.GrpcApplication;
+import io.mqcontroller.it.grpc.GrpcCluster;
+import io.mqcontroller.it.grpc.TopicType;
+import io.mqcontroller.it.history.Receptions;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Takes gRPC consumers of each type of topic through role changes, with the recommended settings of brokers and proxy. */
+@NullMarked
+@Tag("exclusive")
+class GrpcConsumersIT {
+    private final GrpcCluster grpc = new GrpcCluster(
+            TestCluster.of("grpc-consumers")
+                    .recommended()
+                    .controllers(1)
+                    .controllerKey("flappingBackoffMaxSeconds", "0")
+                    .brokerKey("enableLmq", "true")
+                    .brokerKey("enableMultiDispatch", "true"),
+            1);
+    private final TestCluster cluster = grpc.cluster();
+    private final Map<TopicType, GrpcApplication> applications = new EnumMap<>(TopicType.class);
+
+    @AfterEach
+    void stop() {
+        grpc.close();
+    }
+
+    @Test
+    void everyMessageArrivesInOrder() {
+        cluster.brokers().forEach(broker -> broker.use(BrokerKind.WITH_AGENT));
+        grpc.start();
+        for (TopicType type : TopicType.values()) {
+            applications.put(type, grpc.startJavaApplication(type));
+        }
+        awaitAllReceived();
+
+        measure("switchover", grpc::switchOver);
+        for (Fault fault : List.of(Fault.ENDED, Fault.KILLED, Fault.FROZEN)) {
+            cluster.awaitAllInSync();
+            Failover failover = new Failover(cluster, fault);
+            measure(fault.label(), () -> {
+                failover.strike(() -> {});
+                failover.awaitElection(60);
+            });
+            failover.heal(120);
+        }
+
+        applications.remove(TopicType.NORMAL);
+        applications.values().forEach(GrpcConsumersIT::checkOrder);
+    }
+
+    private void measure(String event, Runnable change) {
+        awaitAllReceived();
+        long beganMs = System.currentTimeMillis();
+        change.run();
+        awaitAllReceived();
+        applications.forEach((type, application) -> {
+            for (String consumer : type.consumers()) {
+                Receptions received = application.receptionsOf(consumer);
+                Report.line("gRPC, %s, %s, %s consumer: sends paused for %d ms, longest delay %d ms, %d repeats so far"
+                        .formatted(
+                                event,
+                                type,
+                                consumer,
+                                application.longestPauseMsSince(beganMs),
+                                received.longestDelayMs(application.sendsSince(0), beganMs),
+                                application.repeatsOf(consumer)));
+            }
+        });
+    }
+
+    private void awaitAllReceived() {
+        grpc.awaitMoreSends(30);
+        applications.forEach(
+                (type, application) -> type.consumers().forEach(consumer -> grpc.awaitReceived(application, consumer)));
+    }
+
+    /** A failed send has no place in the order. */
+    private static void checkOrder(GrpcApplication application) {
+        application.receivedBy("push").stream()
+                .distinct()
+                .filter(Set.copyOf(application.acknowledgedSince(0))::contains)
+                .map(key -> Long.parseLong(key.substring(key.lastIndexOf('-') + 1)))
+                .collect(Collectors.groupingBy(number -> number % TopicType.SEQUENCES))
+                .values()
+                .forEach(numbers -> assertEquals(numbers.stream().sorted().toList(), numbers, application.toString()));
+    }
+}

@@ -1,0 +1,86 @@
+package io.mqcontroller.it.scenario.clients;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.broker.BrokerKind;
+import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.client.DriverLauncher;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.grpc.GrpcApplication;
+import io.mqcontroller.it.grpc.GrpcCluster;
+import io.mqcontroller.it.grpc.TopicType;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.process.ManagedProcess;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** Checks what real clients see with the recommended settings while a member of the SyncStateSet confirms nothing. */
+@NullMarked
+class UnconfirmedSendsIT {
+    private static final String NEVER_MS = "600000";
+    private static final String ERROR = "did not finish it in time (FLUSH_SLAVE_TIMEOUT)";
+
+    @Test
+    void everyKindOfSendFailsAlsoThroughAProxy() {
+        TestCluster.Builder builder = TestCluster.of("unconfirmed")
+                .recommended()
+                .brokers(2)
+                .controllers(1)
+                // RocketMQ's status must precede the request's deadline, and the slave must stay a member.
+                .brokerKey("slaveTimeout", "500")
+                .brokerKey("syncFlushTimeout", "20000")
+                .brokerKey("haMaxTimeSlaveNotCatchup", NEVER_MS)
+                .brokerKey("haHousekeepingInterval", NEVER_MS)
+                .brokerKey("controllerHeartBeatTimeoutMills", NEVER_MS)
+                .brokerKey("brokerCompanion", "false");
+        try (GrpcCluster proxied = new GrpcCluster(builder, 1)) {
+            TestCluster cluster = proxied.cluster();
+            cluster.brokers().forEach(broker -> broker.use(BrokerKind.WITH_AGENT));
+            proxied.start();
+            GrpcApplication grpc = proxied.startJavaApplication(TopicType.NORMAL);
+            proxied.awaitMoreSends(1);
+            try (ManagedProcess direct = new DriverLauncher(
+                                    cluster.folder(), cluster.nameServer().address(), List.of())
+                            .start("kinds", "grpc-1", List.of());
+                    ClientProcess remoting = ClientProcess.ordinaryProducer(
+                            cluster.folder(), proxied.remotingEndpoint(), "grpc-1", "remoting", 2, 1_000)) {
+                cluster.await("the proxy serves a remoting client", 60, remoting::sends, sends -> sends.stream()
+                        .anyMatch(Send::isAcknowledged));
+                Broker slave = proxied.slave();
+
+                slave.process().freeze();
+                long frozenMs = System.currentTimeMillis();
+
+                for (String result : round(cluster, direct)) {
+                    assertTrue(result.contains("MQBrokerException: CODE: 1 ") && result.contains(ERROR), result);
+                }
+                cluster.await("the proxy's remoting client gets the error", 60, remoting::sends, sends -> sends.stream()
+                        .anyMatch(send -> send.detail().contains(ERROR)));
+                cluster.await("the gRPC client gets an error", 60, () -> !grpc.failedSince(frozenMs)
+                        .isEmpty());
+
+                slave.process().thaw();
+                cluster.await(
+                        "every kind is acknowledged again",
+                        60,
+                        () -> round(cluster, direct),
+                        results -> results.stream().allMatch(result -> result.endsWith("SEND_OK")));
+                proxied.awaitMoreSends(1);
+            }
+        }
+    }
+
+    private static List<String> round(TestCluster cluster, ManagedProcess client) {
+        String name = Long.toString(System.nanoTime());
+        client.input(name);
+        return cluster.await(
+                "each kind of send has ended",
+                60,
+                () -> client.lines().stream()
+                        .filter(line -> line.startsWith("RESULT " + name))
+                        .toList(),
+                results -> results.size() == 4);
+    }
+}

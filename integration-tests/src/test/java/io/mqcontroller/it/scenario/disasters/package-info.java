@@ -1,0 +1,2 @@
+/** Lost machines and zones, overloaded machines, wrong clocks, and restores from a backup. */
+package io.mqcontroller.it.scenario.disasters;

@@ -1,0 +1,2 @@
+/** RocketMQ's broker features beside the agent, such as timed messages, static topics and the proxy. */
+package io.mqcontroller.it.scenario.features;

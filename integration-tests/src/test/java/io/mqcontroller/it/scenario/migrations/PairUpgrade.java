@@ -1,0 +1,45 @@
+package io.mqcontroller.it.scenario.migrations;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.scenario.fixtures.UpgradeScenario;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** A master and its slave without controllers, stopped when the slave lacked the last messages, and what it takes to give them some. */
+abstract class PairUpgrade extends UpgradeScenario {
+    void leavePairWhoseSlaveLacksTheLastMessages() {
+        Broker master = plain(VERSION, "master", 0, "ASYNC_MASTER");
+        Broker slave = plain(VERSION, "slave", 1, "SLAVE");
+        master.start();
+        slave.start();
+        createTopic("before", master);
+        sendUntil("before", () -> master.commitLog().end() > 100_000);
+        await(
+                "the slave has all",
+                () -> slave.commitLog().end() == master.commitLog().end());
+        slave.process().terminate(60);
+        sendUntil("before", () -> master.commitLog().end() > slave.commitLog().end() + 50_000);
+        master.process().terminate(60);
+    }
+
+    void sendUntil(String topic, Callable<Boolean> enough) {
+        String address = nameServer.address();
+        try (ClientProcess producer = ClientProcess.ordinaryProducer(folder, address, topic, topic, 200, 1_000)) {
+            await("enough is sent", enough);
+            producer.finish();
+        }
+    }
+
+    /** Acknowledged by both, then the master dies. */
+    List<Send> sendAndKill(Broker master) {
+        try (ClientProcess producer =
+                ClientProcess.producer(folder, nameServer.address(), "after", "after", 100, 500)) {
+            await("messages flow", () -> acknowledged(producer) > 100);
+            master.process().kill();
+            producer.finish();
+            return Send.parse(producer.lines());
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.mqcontroller.it.scenario.migrations;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.check.NothingAcknowledgedIsLost;
+import io.mqcontroller.it.client.ClientProcess;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.history.Stored;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The same pair, with agents: the old master's log is cut back to what both have, and copies the rest. */
+class UpgradeIT extends PairUpgrade {
+    @Test
+    void whatIsAcknowledgedAfterTheUpgradeOutlivesAFailoverThoughTheLogsDiffered() {
+        leavePairWhoseSlaveLacksTheLastMessages();
+        controllers.startAll();
+        await("the controller is ready", controllers::isReady);
+
+        Broker shorter = withAgent("slave");
+        await("it waits for the other one", () -> describe().contains("more for a second replica with data"));
+        assertEquals(0, mqctl("group", "elect", GROUP, "--to", "1").exitCode());
+        Broker longer = withAgent("master");
+        group(view -> view.inSync().equals(Set.of(1L, 2L)));
+        String cutOff = longer.store().resolve("cut-off").toString();
+        await("what only the old master had is kept, and shown", () -> describe()
+                .contains("are kept in " + cutOff));
+
+        createTopic("after", shorter, longer);
+        List<Send> sends = sendAndKill(shorter);
+        group(view -> view.isMaster(2));
+        List<Stored> stored = Stored.parse(ClientProcess.read(folder, nameServer.address(), "after"));
+        assertEquals(List.of(), NothingAcknowledgedIsLost.lost(sends, stored));
+    }
+}

@@ -1,0 +1,222 @@
+package io.mqcontroller.it.scenario.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.aged.AgedStore;
+import io.mqcontroller.aged.Trait;
+import io.mqcontroller.it.application.ReferenceApplication;
+import io.mqcontroller.it.application.ReferenceCluster;
+import io.mqcontroller.it.application.ShortTimers;
+import io.mqcontroller.it.broker.Broker;
+import io.mqcontroller.it.cluster.TestCluster;
+import io.mqcontroller.it.controller.ControllerClient;
+import io.mqcontroller.it.controller.ControllerNode;
+import io.mqcontroller.it.controller.GroupView;
+import io.mqcontroller.it.delivery.Check;
+import io.mqcontroller.it.fault.Report;
+import io.mqcontroller.it.history.Send;
+import io.mqcontroller.it.load.Workload;
+import io.mqcontroller.it.operator.OperatorCommand;
+import io.mqcontroller.it.process.Checkout;
+import io.mqcontroller.it.process.Product;
+import io.mqcontroller.it.scenario.fixtures.AgentFailover;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Upgrades an older build that enforces authentication, and downgrades it again, node by node and under load. The Raft term changes only
+ * when the leader is stopped, and the master only at the requested switchovers. {@code .ci/nightly} provides the older build;
+ * {@code -Dit.previous=DIRECTORY} names another.
+ */
+class SecuredUpgradeIT {
+    private static final String BROKERS = "{\"accessKey\":\"inner\",\"secretKey\":\"of-all-brokers\"}";
+    private static final Product PREVIOUS =
+            new Product(Checkout.root().resolve(System.getProperty("it.previous", "target/previous-release")));
+    private static final Pattern TERM = Pattern.compile("\"term\" : (\\d+)");
+
+    private TestCluster cluster;
+
+    /** 0.6.0 fails to start on a store with an expired first file, a pending retry and a saved range. */
+    private static AgedStore forPreviousRelease(AgedStore aged) {
+        return aged.without(Trait.EXPIRED_FIRST_FILE);
+    }
+
+    /** Each build hands over to the other twice: with a third replica of the successor's build, and with one of its own. */
+    @Test
+    @Tag("exclusive")
+    void aGroupOfBothBuildsSwitchesOverInBothDirections() {
+        TestCluster.Builder builder = ReferenceCluster.recommended()
+                .controllers(1)
+                .longTimeouts()
+                .stores(SecuredUpgradeIT::forPreviousRelease);
+        try (ReferenceCluster mixed = ReferenceCluster.startSecured(builder, secured -> {
+                    secured.servers().brokers().get(0).use(PREVIOUS);
+                    secured.servers().heal();
+                });
+                ReferenceApplication application = mixed.startApplication("shop", ShortTimers.CLIENTS)) {
+            cluster = mixed.servers();
+            Broker old = cluster.brokers().get(0);
+            Broker current = cluster.brokers().get(1);
+            Broker third = cluster.brokers().get(2);
+            application.awaitBalanced();
+            if (cluster.master() != old) {
+                switchOver(mixed, old, application);
+            }
+            switchOver(mixed, current, application);
+            switchOver(mixed, old, application);
+
+            third.close();
+            mixed.awaitContinuesWithout(third);
+            third.use(PREVIOUS);
+            third.start();
+            switchOver(mixed, current, application);
+            switchOver(mixed, old, application);
+
+            // The older agent does not promise that every send succeeds, and a retry can repeat a message.
+            assertEquals(
+                    List.of(),
+                    application.finish().violations().stream()
+                            .filter(found -> found.check() != Check.FAILED_SEND && found.check() != Check.REPEATED)
+                            .toList());
+            application.awaitEachKind();
+            Report.line("switchovers between two builds: "
+                    + Send.failed(application.sends()).size() + " of "
+                    + application.sends().size() + " sends failed");
+        }
+    }
+
+    private void switchOver(ReferenceCluster mixed, Broker successor, ReferenceApplication application) {
+        GroupView before = cluster.awaitAllInSync();
+        mixed.mqctl(
+                "group",
+                "switchover",
+                cluster.groupName(),
+                "--to=" + successor.id().orElseThrow());
+        application.awaitFlow();
+        assertEquals(before.masterEpoch() + 1, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+        assertEquals(successor, cluster.master());
+    }
+
+    @Test
+    void noElectionHappensThatNobodyAskedFor() throws IOException {
+        try (TestCluster prepared = TestCluster.of("secured-upgrade")
+                .stores(SecuredUpgradeIT::forPreviousRelease)
+                .longTimeouts()
+                .version("5.5.0")
+                .agents(2)
+                .brokerKey("allAckInSyncStateSet", "true")
+                .brokerKey("relaySendsAtStopMillis", AgentFailover.RELAY_AT_STOP_MS)
+                .brokerKey("useTLS", "true")
+                .brokerKey("innerClientAuthenticationCredentials", BROKERS)
+                .brokerKey(
+                        "authenticationMetadataProvider",
+                        "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider")
+                .controllerKey("authenticationEnabled", "true")
+                .controllerKey("innerClientAuthenticationCredentials", BROKERS)
+                .controllerKey("initAuthenticationUser", "{\"username\":\"alice\",\"password\":\"of-alice\"}")
+                // The test reads the group with these requests.
+                .controllerKey("authenticationWhitelist", "1004,1005,1006")
+                .prepare()) {
+            cluster = prepared;
+            cluster.controllers().nodes().forEach(node -> node.use(PREVIOUS));
+            cluster.brokers().forEach(broker -> broker.use(PREVIOUS));
+            cluster.heal();
+            try (Workload workload = Workload.startOrdinary(cluster, 2_000)) {
+                cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
+                GroupView before = cluster.awaitAllInSync();
+                restartControllers(Product.underTest(), workload);
+                restartBrokers(Product.underTest(), workload, before);
+                cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
+
+                restartBrokers(PREVIOUS, workload, cluster.awaitAllInSync());
+                restartControllers(PREVIOUS, workload);
+                assertEquals(before.masterEpoch() + 2, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+                cluster.await("authentication is enforced", 60, () -> rejectsStrangers(leader()));
+                workload.finishAndCheck();
+            }
+        }
+    }
+
+    /** A follower goes first and last, so that each build leads the other or follows it. */
+    private void restartControllers(Product release, Workload workload) {
+        List<ControllerNode> left = new ArrayList<>(cluster.controllers().nodes());
+        restart(release, cluster.controllers().followerOf(leader()), left, workload);
+        restart(release, leader(), left, workload);
+        restart(release, left.get(0), left, workload);
+    }
+
+    private void restart(Product release, ControllerNode node, List<ControllerNode> left, Workload workload) {
+        long expectedTerm = term() + (node == leader() ? 1 : 0);
+        node.process().terminate(30);
+        node.use(release);
+        cluster.controllers().start(node);
+        assertTrue(left.remove(node), node.id() + " was restarted before");
+        cluster.await("all controllers are ready", 60, cluster.controllers()::isReady);
+        workload.awaitMore(100);
+        assertEquals(expectedTerm, term(), cluster::describe);
+    }
+
+    private void restartBrokers(Product release, Workload workload, GroupView before) {
+        Broker master = cluster.master();
+        Broker slave = cluster.brokers().get(1 - cluster.brokers().indexOf(master));
+        restart(release, slave, workload);
+        assertEquals(before.masterEpoch(), cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+
+        cluster.await(
+                "the switchover is done",
+                60,
+                () -> mqctl(
+                                        "group",
+                                        "switchover",
+                                        TestCluster.GROUP,
+                                        "--to",
+                                        Long.toString(slave.id().orElseThrow()))
+                                .exitCode()
+                        == 0);
+        cluster.awaitAllInSync();
+        workload.awaitMore(100);
+        restart(release, master, workload);
+        assertEquals(before.masterEpoch() + 1, cluster.awaitAllInSync().masterEpoch(), cluster::describe);
+        assertEquals(slave, cluster.master());
+    }
+
+    private void restart(Product release, Broker broker, Workload workload) {
+        broker.process().terminate(60);
+        broker.use(release);
+        broker.start();
+        cluster.awaitAllInSync();
+        workload.awaitMore(100);
+    }
+
+    private ControllerNode leader() {
+        return cluster.controllers().awaitLeader();
+    }
+
+    private long term() {
+        OperatorCommand.Result status = mqctl("status", "-o", "json");
+        return TERM.matcher(status.output())
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElseThrow(() -> new AssertionError(status));
+    }
+
+    private OperatorCommand.Result mqctl(String... words) {
+        List<String> command = new ArrayList<>(
+                List.of("-c", cluster.folder().resolve("controllers/n0.conf").toString()));
+        command.addAll(List.of(words));
+        return new OperatorCommand(cluster.folder(), "").run(command.toArray(String[]::new));
+    }
+
+    /** The request names no group, so it changes nothing while it is still served. */
+    private static boolean rejectsStrangers(ControllerNode node) throws IOException {
+        try (ControllerClient stranger = new ControllerClient(node.address())) {
+            return stranger.elect(Broker.CLUSTER, "no-such-group", 1, true).code() == Stranger.NO_PERMISSION;
+        }
+    }
+}

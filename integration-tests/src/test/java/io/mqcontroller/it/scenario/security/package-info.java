@@ -1,0 +1,2 @@
+/** Authentication, authorization and TLS of controllers and brokers. */
+package io.mqcontroller.it.scenario.security;

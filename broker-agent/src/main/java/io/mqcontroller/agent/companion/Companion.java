@@ -1,5 +1,8 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.spi.AgentListener;
 import java.io.BufferedOutputStream;
@@ -14,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -40,7 +41,6 @@ public final class Companion implements AutoCloseable {
     private static final List<String> INHERITED_PROPERTIES =
             List.of("sun.net.inetaddr.ttl", "sun.net.inetaddr.negative.ttl", "java.security.properties");
 
-    private static final long LOOK_MS = 50;
     /** The controllers' addresses may change while the broker stays master. Reading them may take a name lookup. */
     private static final long REVISE_MS = 1_000;
 
@@ -50,6 +50,12 @@ public final class Companion implements AutoCloseable {
     private static final long END_WITHIN_MS = 2_000;
     private static final Pattern PID = Pattern.compile("\\d{1,9}");
 
+    private enum Phase {
+        ABSENT,
+        RUNNING,
+        JUST_ENDED
+    }
+
     private final String mainClass;
     private final String classPath;
     private final Path processFile;
@@ -58,9 +64,12 @@ public final class Companion implements AutoCloseable {
     private final IntFunction<LastWill> will;
     private final Runnable whenTunnelsChange;
     private final AgentListener log;
-    private final Thread thread = new Thread(this::run, "mqagent-companion");
+    private final Job job = new Job(JobKind.WATCH_COMPANION);
     private final Heart heart;
     private volatile Map<String, String> tunnels = Map.of();
+    private Phase phase = Phase.ABSENT;
+    private LastWill told;
+    private long revisedNanos;
     private Process process;
     private DataOutputStream pipe;
     /** Of the pulse. The process deletes it, unless it ends before. */
@@ -94,11 +103,10 @@ public final class Companion implements AutoCloseable {
         heart = new Heart(whenRevoked);
         this.whenTunnelsChange = whenTunnelsChange;
         this.log = log;
-        thread.setDaemon(true);
     }
 
     public void start() {
-        thread.start();
+        job.start(this::supervise);
     }
 
     /** Up to which masterEpoch the broker's write permits were ended. */
@@ -118,49 +126,48 @@ public final class Companion implements AutoCloseable {
         }
     }
 
-    private void run() {
-        try {
-            while (true) {
-                try {
-                    keepTold();
-                    log.warn("the companion has exited; starting a new one", null);
-                } catch (IOException | RuntimeException e) {
-                    log.warn(
-                            "the companion is unavailable; if the broker is killed, the failover waits for its"
-                                    + " lease to expire",
-                            e);
-                }
-                // It may run still, and would take the end of its pipe for the broker's.
-                endProcess();
-                useTunnels(Map.of());
-                // A name server drops a broker in the background, which can undo the first registration.
-                Thread.sleep(REVISE_MS);
-                whenTunnelsChange.run();
-                Thread.sleep(START_AGAIN_MS);
-            }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
+    /** Returns the time until the next round. */
+    private long supervise() {
+        if (phase == Phase.JUST_ENDED) {
+            // A name server drops a broker in the background, which can undo the first registration.
+            whenTunnelsChange.run();
+            phase = Phase.ABSENT;
+            return START_AGAIN_MS;
         }
+        try {
+            if (phase == Phase.ABSENT) {
+                told = null;
+                begin();
+                phase = Phase.RUNNING;
+            }
+            if (process.isAlive()) {
+                keepTold();
+                return JobKind.WATCH_COMPANION.periodMs();
+            }
+            log.warn("the companion has exited; starting a new one", null);
+        } catch (IOException | RuntimeException e) {
+            log.warn(
+                    "the companion is unavailable; if the broker is killed, the failover waits for its lease to expire",
+                    e);
+        }
+        phase = Phase.JUST_ENDED;
+        // It may run still, and would take the end of its pipe for the broker's.
+        endProcess();
+        useTunnels(Map.of());
+        return REVISE_MS;
     }
 
-    /** Starts the process, and returns when it has ended. */
-    private void keepTold() throws IOException, InterruptedException {
-        begin();
-        LastWill told = null;
-        long revisedNanos = 0;
-        while (process.isAlive()) {
-            int epoch = masterEpoch.get().orElse(told == null ? 0 : told.masterEpoch());
-            if (told == null || epoch != told.masterEpoch() || Clock.msSince(revisedNanos) > REVISE_MS) {
-                LastWill revised = will.apply(epoch);
-                if (!revised.equals(told)) {
-                    revised.write(pipe);
-                }
-                told = revised;
-                revisedNanos = System.nanoTime();
+    private void keepTold() throws IOException {
+        int epoch = masterEpoch.get().orElse(told == null ? 0 : told.masterEpoch());
+        if (told == null || epoch != told.masterEpoch() || Clock.msSince(revisedNanos) > REVISE_MS) {
+            LastWill revised = will.apply(epoch);
+            if (!revised.equals(told)) {
+                revised.write(pipe);
             }
-            useTunnels(NameServerTunnels.published(heart.pulse(), told.nameServers()));
-            Thread.sleep(LOOK_MS);
+            told = revised;
+            revisedNanos = System.nanoTime();
         }
+        useTunnels(NameServerTunnels.published(heart.pulse(), told.nameServers()));
     }
 
     private void begin() throws IOException {
@@ -217,32 +224,23 @@ public final class Companion implements AutoCloseable {
 
     /** Returns whether this port and its VIP port have each become free within the timeout. */
     public static boolean awaitFreePorts(InetSocketAddress port, long timeoutMs) {
-        return ClientPorts.addressesOf(port).stream().allMatch(each -> awaitFree(each, timeoutMs));
+        return ClientPorts.addressesOf(port).stream().allMatch(each -> Wait.until(() -> isFree(each), timeoutMs));
     }
 
-    private static boolean awaitFree(InetSocketAddress port, long timeoutMs) {
-        long beganNanos = System.nanoTime();
-        while (Clock.msSince(beganNanos) < timeoutMs) {
-            try (ServerSocket probe = new ServerSocket()) {
-                probe.setReuseAddress(true);
-                probe.bind(port);
-                return true;
-            } catch (IOException notYet) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-            }
+    private static boolean isFree(InetSocketAddress port) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(port);
+            return true;
+        } catch (IOException notYet) {
+            return false;
         }
-        return false;
     }
 
     /** Ends the process: the broker has put everything in order itself. */
     @Override
     public void close() {
-        thread.interrupt();
-        try {
-            thread.join(END_WITHIN_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        job.endAndWait(END_WITHIN_MS);
         endProcess();
         heart.close();
     }

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.companion;
 
+import io.mqcontroller.agent.jobs.OwnThread;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.runtime.AgentFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,14 +12,13 @@ import java.nio.file.Path;
  */
 final class Heart implements AutoCloseable {
     private final Runnable whenRevoked;
-    private final Thread thread = new Thread(AgentFailure.ifEnds(this::beat), "mqagent-pulse");
+    private final Thread thread = OwnThread.PULSE.newThread(AgentFailure.ifEnds(this::beat));
     /** Null: nobody has listened yet. */
     private volatile Pulse pulse;
 
     /** @param whenRevoked is called when the write permit was ended because the process stood still */
     Heart(Runnable whenRevoked) {
         this.whenRevoked = whenRevoked;
-        thread.setDaemon(true);
     }
 
     /** Makes a file for the next process that listens. */
@@ -52,7 +53,7 @@ final class Heart implements AutoCloseable {
                     known = revoked;
                     whenRevoked.run();
                 }
-                Thread.sleep(Pulse.BEAT_MS);
+                Wait.pause(Pulse.BEAT_MS);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

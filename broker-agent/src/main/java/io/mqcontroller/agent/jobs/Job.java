@@ -3,6 +3,7 @@ package io.mqcontroller.agent.jobs;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -81,6 +82,16 @@ public final class Job {
         });
     }
 
+    /** Runs the step between the other tasks of an executor, and ends when that is shut down. */
+    public Job repeatOn(ExecutorService executor, long firstPauseMs, long periodMs, Runnable step) {
+        return startAsync(firstPauseMs, () -> {
+            if (executor.isShutdown()) {
+                end();
+            }
+            return CompletableFuture.runAsync(step, executor).thenApply(done -> periodMs);
+        });
+    }
+
     public Job start(Round work) {
         return startAfter(0, work);
     }
@@ -108,6 +119,10 @@ public final class Job {
             current = pauses;
         }
         endPause(current);
+    }
+
+    public void wakeAfter(long delayMs) {
+        Scheduler.schedule(delayMs, this::wake);
     }
 
     /** Begins no further round. The current one has to check {@link #isEnded} before it changes anything. */
@@ -167,20 +182,19 @@ public final class Job {
         result.whenComplete((pauseMs, failure) -> {
             long nextMs = kind.periodMs();
             try {
-                nextMs = failure == null ? onSuccess(pauseMs) : onFailed(failure);
+                nextMs = failure == null ? onSuccess(pauseMs, System.nanoTime() - beganNanos) : onFailed(failure);
             } finally {
-                long restMs = TimeUnit.NANOSECONDS.toMillis(kind.restPerWork() * (System.nanoTime() - beganNanos));
-                pauseFor(Math.max(nextMs, restMs));
+                pauseFor(nextMs);
             }
         });
     }
 
-    private long onSuccess(long pauseMs) {
+    private long onSuccess(long pauseMs, long workNanos) {
         if (!ended) {
             failures.onSuccess();
         }
         retryMs = kind.periodMs();
-        return pauseMs;
+        return Math.max(pauseMs, TimeUnit.NANOSECONDS.toMillis(kind.restPerWork() * workNanos));
     }
 
     private long onFailed(Throwable thrown) {

@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
  */
 public enum JobKind implements Executor {
     // The agent's runtime.
+    /** More often than a disconnected slave is removed from the SyncStateSet, because the cause may be this store. */
     PROBE_STORE(DISK, 500, "the probe of the store"),
     RESOLVE_CONTROLLERS(NETWORK, 30_000, "the lookup of the controllers"),
     SAMPLE_PROGRESS(NETWORK, 1_000, "the report of long steps"),
@@ -33,7 +34,7 @@ public enum JobKind implements Executor {
     PLACE_VIRTUAL_IP(NETWORK, AddressPlacement.LOOK_EVERY_MS, "the placement of the virtual IP"),
     UPDATE_SERVICE(NETWORK, 2_000, "the update of the master's Service"),
     HAND_OVER_ROUTE(NETWORK, 20, "the wait for the next master's route"),
-    WATCH_COMPANION(NETWORK, 50, "the supervision of the companion"),
+    WATCH_COMPANION(DISK, 50, "the supervision of the companion"),
     ANNOUNCE_VIRTUAL_IP(NETWORK, "the announcement of the virtual IP"),
     CALL_NAME_SERVER(NETWORK, "a call to a name server"),
     HAND_OVER_PORTS(DISK, "the hand-over of the ports"),
@@ -54,7 +55,7 @@ public enum JobKind implements Executor {
     DISCONNECT_SLAVES(NETWORK, 1_000, "the check of the slaves' connections"),
     PRELOAD_LOG(DISK, 100, "the preloading of the commit log"),
     RECORD_ACKNOWLEDGED(DISK, 100, "the record of acknowledged messages"),
-    COUNT_TRUNCATED(DISK, 500, "the processing of truncated messages"),
+    PROCESS_TRUNCATED(DISK, 500, "the processing of truncated messages"),
     CHECK_REBUILD(URGENT, 1_000, "the check of a rebuild"),
     COMPARE_LOGS(BULK, 1_000, "the comparison of commit logs"),
     FIND_BACKLOG(BULK, 2_000, 50, "the search for the backlog"),
@@ -64,16 +65,17 @@ public enum JobKind implements Executor {
     SYNC_LOG(DISK, "the sync of the commit log for consumer offsets"),
     SERVE_LOG(DISK, "a request for the commit log"),
     SERVE_RESENDS(DISK, "a request to resend messages"),
-    SERVE_TRUNCATED(DISK, "a request for truncated messages"),
     EXIT_FOR_REBUILD(DISK, "the exit for a rebuild"),
 
     // Queues and the positions in them.
-    COMPARE_QUEUES(DISK, 100, "the comparison of queues"),
+    COMPARE_QUEUES(DISK, 250, "the comparison of queues"),
     COMPARE_COMPACTED(DISK, 500, "the comparison of compaction logs"),
     CHECKPOINT_QUEUES(DISK, 10_000, "the checkpoint of queues"),
     SAMPLE_POSITIONS(DISK, 100, "the record of the services' positions"),
     HOLD_FILES(DISK, 1_000, "the search for pending messages"),
     COMPARE_ENTRIES(BULK, 5_000, 20, "the comparison of queue entries"),
+    /** Its steps run on RocketMQ's threads for compaction, whose number users configure. */
+    COMPACT(BULK, 1_000, "the compaction"),
     INDEX_KEYS(BULK, 1_000, 1, "the indexing of keys"),
     SERVE_QUEUES(DISK, "a request for queues"),
 

@@ -87,7 +87,7 @@ public final class TaskQueue extends AbstractExecutorService {
     /** Does not interrupt the running task. */
     @Override
     public synchronized List<Runnable> shutdownNow() {
-        shutdown = true;
+        shutdown();
         List<Runnable> dropped = List.copyOf(waiting);
         waiting.clear();
         return dropped;

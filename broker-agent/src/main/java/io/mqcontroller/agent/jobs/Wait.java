@@ -23,20 +23,42 @@ public final class Wait {
 
     /** Returns whether the condition has held in time. It is checked at least once. An interrupt ends the wait, and stays set. */
     public static <E extends Exception> boolean until(Condition<E> condition, long timeoutMs) throws E {
+        return poll(condition, timeoutMs, true);
+    }
+
+    /** For a caller that must not continue early. An interrupt stays set. */
+    public static <E extends Exception> boolean despiteInterrupts(Condition<E> condition, long timeoutMs) throws E {
+        return poll(condition, timeoutMs, false);
+    }
+
+    private static <E extends Exception> boolean poll(Condition<E> condition, long timeoutMs, boolean interruptible)
+            throws E {
         long beganNanos = System.nanoTime();
-        while (!condition.holds()) {
-            long waitedNanos = System.nanoTime() - beganNanos;
-            if (waitedNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMs)
-                    || Thread.currentThread().isInterrupted()) {
-                return false;
+        boolean interrupted = false;
+        try {
+            while (!condition.holds()) {
+                long waitedNanos = System.nanoTime() - beganNanos;
+                interrupted |= Thread.interrupted();
+                if (waitedNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMs) || (interrupted && interruptible)) {
+                    return false;
+                }
+                LockSupport.parkNanos(Math.min(MAX_POLL_NANOS, Math.max(MIN_POLL_NANOS, waitedNanos / WAIT_PER_POLL)));
             }
-            LockSupport.parkNanos(Math.min(MAX_POLL_NANOS, Math.max(MIN_POLL_NANOS, waitedNanos / WAIT_PER_POLL)));
+            return true;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
-        return true;
     }
 
     /** For a step that needs time to pass, and has no condition. */
     public static void pause(long ms) throws InterruptedException {
         Thread.sleep(ms);
+    }
+
+    /** Delays the next attempt of a thread that RocketMQ owns. It returns early when that thread is woken or interrupted. */
+    public static void backOff(long ms) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 }

@@ -2,18 +2,16 @@ package io.mqcontroller.agent.kubernetes;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.kubernetes.KubernetesApi.Resource;
 import io.mqcontroller.agent.runtime.AgentConfig;
-import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.MovingAddress;
 import io.mqcontroller.agent.spi.AgentListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -21,7 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * so a replaced master cannot take the Service back. No role switch waits for it.
  */
 public final class MasterService implements MovingAddress {
-    private static final long CHECK_PERIOD_MS = 2_000;
     private static final int MAX_CONFLICTS = 5;
     private static final Claim NONE = new Claim(0, State.FAILED);
 
@@ -31,8 +28,7 @@ public final class MasterService implements MovingAddress {
     private final Runnable registerAgain;
     private final AgentListener log;
     private final AtomicReference<Claim> claim = new AtomicReference<>(NONE);
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-master-service"));
+    private final TaskQueue steps = new TaskQueue(JobKind.UPDATE_SERVICE);
 
     /** Empty while the cluster IP is not known. */
     private volatile Optional<ServiceAddress> address;
@@ -62,12 +58,12 @@ public final class MasterService implements MovingAddress {
 
     @Override
     public void start() {
-        start(CHECK_PERIOD_MS);
+        start(JobKind.UPDATE_SERVICE.periodMs());
     }
 
     void start(long periodMs) {
-        thread.execute(this::warmUp);
-        thread.scheduleWithFixedDelay(AgentFailure.logged(this::check, log), periodMs, periodMs, TimeUnit.MILLISECONDS);
+        steps.offer(this::warmUp);
+        new Job(JobKind.UPDATE_SERVICE).repeatOn(steps, periodMs, periodMs, this::check);
     }
 
     /** Loads TLS and JSON, and reveals a missing permission, before a failover depends on them. */
@@ -102,7 +98,7 @@ public final class MasterService implements MovingAddress {
         Claim uninterrupted = new Claim(masterEpoch - 1, State.PUBLISHED);
         claim.updateAndGet(
                 last -> new Claim(masterEpoch, last.equals(uninterrupted) ? State.PUBLISHED : State.PENDING));
-        thread.execute(this::check);
+        steps.offer(this::check);
     }
 
     /** The endpoint stays until the next master replaces it, and this broker forwards clients meanwhile. */
@@ -207,6 +203,6 @@ public final class MasterService implements MovingAddress {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        steps.shutdownNow();
     }
 }

@@ -2,27 +2,24 @@ package io.mqcontroller.agent.probes;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.JobKind;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Serves each {@link Probe} over HTTP: status 200 or 503, and a line of text. */
 public final class ProbeServer implements AutoCloseable {
-    private static final int MAX_THREADS = 32;
+    private static final int MAX_REQUESTS = 32;
 
     private final HttpServer server;
     private final Supplier<Optional<BrokerCondition>> condition;
-    private final ExecutorService threads = new ThreadPoolExecutor(
-            0, MAX_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), BrokerAgent.daemons("mqagent-probes"));
+    private final Semaphore requests = new Semaphore(MAX_REQUESTS);
 
     /** @param condition empty while the broker starts; must not block */
     public ProbeServer(InetSocketAddress address, Supplier<Optional<BrokerCondition>> condition) throws IOException {
@@ -30,9 +27,23 @@ public final class ProbeServer implements AutoCloseable {
         // In seconds. Without a limit, each incomplete request would keep a thread permanently.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "5");
         server = HttpServer.create(address, 0);
-        server.setExecutor(threads);
+        server.setExecutor(this::execute);
         server.createContext("/", this::serve);
         server.start();
+    }
+
+    /** Slow clients must not fill the lane. The server closes the connection of a rejected request. */
+    private void execute(Runnable request) {
+        if (!requests.tryAcquire()) {
+            throw new RejectedExecutionException("too many probes are open");
+        }
+        JobKind.SERVE_PROBES.execute(() -> {
+            try {
+                request.run();
+            } finally {
+                requests.release();
+            }
+        });
     }
 
     public int port() {
@@ -75,6 +86,5 @@ public final class ProbeServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
     }
 }

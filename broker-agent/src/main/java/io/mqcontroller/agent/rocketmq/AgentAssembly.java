@@ -5,6 +5,7 @@ import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
@@ -39,10 +40,8 @@ import io.mqcontroller.agent.rocketmq.log.Backlog;
 import io.mqcontroller.agent.rocketmq.log.CopiedFiles;
 import io.mqcontroller.agent.rocketmq.log.LogExtentWatch;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
-import io.mqcontroller.agent.rocketmq.log.ReplicaLogs;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.LeaseQuestions;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
@@ -62,10 +61,8 @@ import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedStates;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
-import io.mqcontroller.agent.rocketmq.tables.SmallFileSync;
 import io.mqcontroller.agent.rocketmq.warmup.PromotionWarmUp;
 import io.mqcontroller.agent.runtime.AgentConfig;
-import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.Durability;
@@ -81,9 +78,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -99,8 +93,8 @@ import org.apache.rocketmq.store.hook.PutMessageHook;
 
 /** Builds the parts of the agent around a broker whose store exists but is not loaded yet, and starts and stops them in order. */
 final class AgentAssembly {
-    private static final long CONNECT_PERIOD_MS = 200;
     private static final long REPLICA_LOG_TIMEOUT_MS = 3_000;
+    private static final long LAST_WRITES_WITHIN_MS = 60_000;
 
     private final BrokerController broker;
     private final Supplier<String> ownAddress;
@@ -109,17 +103,18 @@ final class AgentAssembly {
     private final AgentConfig config;
     private final WritePermit permit = new WritePermit(this::revokedEpoch);
     private final WritesInProgress writes = new WritesInProgress(permit);
-    /** Outlives the broker's own timer, which RocketMQ stops before it closes the store. */
-    private final ScheduledExecutorService housekeeping =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-small-files"));
+    /** End when the broker has given its role back. */
+    private final JobScope jobs = new JobScope();
+
+    /** End when the store is closed. */
+    private final JobScope storeJobs = new JobScope();
 
     private final ServicePositions positions;
     private final MasterServices services;
     private final VirtualIp virtualIp;
     private final SyncedCopies files;
-    private final SmallFileSync smallFiles;
+    private final Job smallFiles = storeJobs.add(JobKind.SYNC_SMALL_FILES);
     private final GroupMembers members;
-    private final ReplicaLogs replicaLogs = new ReplicaLogs();
     private final RouteHandover routes;
     private final ClientForwarding forwarding;
     private final Broker2Client toClients;
@@ -135,9 +130,6 @@ final class AgentAssembly {
     private final Peers peers = new Peers(this::client);
     private final Deliveries deliveries;
     private final HealthMonitor monitor;
-    private final Job keepAlive = new Job(JobKind.KEEP_ALIVE);
-    private final FollowerLoop fileTimes =
-            new FollowerLoop("mqagent-copied-files", "the dating of copied files", CopiedFiles.PERIOD_MS);
     private final LogExtentWatch extent;
     private final RebuildRequests rebuilds;
     private final LossTracking losses;
@@ -171,7 +163,6 @@ final class AgentAssembly {
         services = new MasterServices(broker, toggleServices, writes, positions);
         virtualIp = new VirtualIp(broker, ownAddress, config, permit);
         files = new SyncedCopies(StoreFiles.of(settings.properties()));
-        smallFiles = new SmallFileSync(files, housekeeping);
         members = new GroupMembers(broker, ownAddress);
         routes = new RouteHandover(members::listThisBrokerAsMaster, RouteHandover.DEFAULT_TIMEOUT_MS);
 
@@ -190,8 +181,8 @@ final class AgentAssembly {
                 .map(AgentStatus::confirmed)
                 .map(set -> set.members().size())
                 .orElse(0));
-        replication.admitBy(admission.replicationPort(this::client));
-        StoreSetup.apply(store, replication, new BrokerQueueHost(this::client, tables));
+        replication.admitBy(admission.replicationPort(peers));
+        StoreSetup.apply(store, replication, new BrokerQueueHost(peers, tables));
         consumers = new ConsumerRewind(broker, System::nanoTime);
         replication.replicateWith(new ReplicatedStates(kind -> stateOf(kind, store)));
         roles = new StoreRoleSwitch(
@@ -223,6 +214,7 @@ final class AgentAssembly {
         positions.onDrop(deliveries.drops()::add);
         monitor = new HealthMonitor(
                 broker,
+                peers,
                 forwarding.admission().sends(),
                 deliveries,
                 ports.connections()::census,
@@ -235,9 +227,9 @@ final class AgentAssembly {
                 new StoreSetAside(StoreFiles.of(settings.properties())),
                 launch.setAside(),
                 this::isMaster,
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS),
+                JobKind.EXIT_FOR_REBUILD.after(1_000),
                 BrokerLauncher::exitForRebuild);
-        losses = new LossTracking(broker, ownAddress, replication, roles, writes, durability, rebuilds);
+        losses = new LossTracking(broker, peers, ownAddress, replication, roles, writes, durability, rebuilds);
         replica = new RocketMqBrokerReplica(
                 new RocketMqBrokerReplica.Store(
                         store, replication, roles, health, damageReports, comparer, extent, launch.work()),
@@ -293,7 +285,7 @@ final class AgentAssembly {
                         replication::savedRanges,
                         roles::followingWithCommonHistory,
                         members::others,
-                        this::client,
+                        peers,
                         damageReports,
                         new BrokerLog()),
                 config.get(AgentKeys.LOG_COMPARISON_BYTES_PER_SECOND)));
@@ -301,7 +293,7 @@ final class AgentAssembly {
 
     private ReplicaLog logOf(String address) {
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
-        return replicaLogs.of(address, first -> new ReplicaLog(client(), group, address, REPLICA_LOG_TIMEOUT_MS));
+        return new ReplicaLog(peers, group, address, REPLICA_LOG_TIMEOUT_MS);
     }
 
     private RemotingClient client() {
@@ -433,24 +425,19 @@ final class AgentAssembly {
     }
 
     void schedulePeriodicTasks() {
-        smallFiles.start();
+        smallFiles.repeat(files::update);
         certificates.start(broker);
     }
 
     /** Needs the store to be started. */
     private void scheduleReplicationTasks() {
-        repeat(roles::connectNow, CONNECT_PERIOD_MS);
-        repeat(losses::removeExpired, TimeUnit.HOURS.toMillis(1));
-        repeat(replication::disconnectOvertakenSlaves, 1_000);
-        repeat(replication::disconnectRemovedSlaves, 1_000);
-        repeat(this::checkRebuild, 1_000);
-        repeat(claims::followClock, 1_000);
-    }
-
-    private void repeat(Runnable task, long periodMs) {
-        broker.getScheduledExecutorService()
-                .scheduleWithFixedDelay(
-                        AgentFailure.logged(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
+        jobs.add(JobKind.CONNECT_TO_MASTER).repeat(roles::connectNow);
+        jobs.add(JobKind.DISCONNECT_SLAVES).repeat(() -> {
+            replication.disconnectOvertakenSlaves();
+            replication.disconnectRemovedSlaves();
+        });
+        jobs.add(JobKind.CHECK_REBUILD).repeat(this::checkRebuild);
+        jobs.add(JobKind.FOLLOW_CLOCK).repeat(claims::followClock);
     }
 
     private void checkRebuild() {
@@ -477,21 +464,20 @@ final class AgentAssembly {
         scheduleReplicationTasks();
         comparer.ifPresent(LogComparer::start);
         virtualIp.start();
-        losses.start();
-        positions.start(files, housekeeping);
-        extent.start();
+        losses.start(jobs);
+        positions.start(files, storeJobs);
+        jobs.add(JobKind.FIND_BACKLOG).repeatAfter(0, () -> extent.scan(System.currentTimeMillis()));
         agent.start();
         if (Feature.WARM_UP.isAvailable()) {
-            BrokerAgent.daemons("mqagent-warm-up")
-                    .newThread(new PromotionWarmUp(
-                            broker.getBrokerOuterAPI(),
-                            ownAddress.get(),
-                            logOf(ownAddress.get()),
-                            broker.getNettyClientConfig().isUseTLS()))
-                    .start();
+            JobKind.WARM_UP.execute(new PromotionWarmUp(
+                    broker.getBrokerOuterAPI(),
+                    peers,
+                    ownAddress.get(),
+                    logOf(ownAddress.get()),
+                    broker.getNettyClientConfig().isUseTLS()));
         }
 
-        keepAlive.repeatAfter(0, () -> LeaseQuestions.keepAlive(peers, ownAddress.get(), agent));
+        jobs.add(JobKind.KEEP_ALIVE).repeatAfter(0, () -> LeaseQuestions.keepAlive(peers, ownAddress.get(), agent));
         monitor.start();
         startDatingFiles();
         if (config.get(AgentKeys.COMPANION)) {
@@ -505,33 +491,29 @@ final class AgentAssembly {
 
     private void startDatingFiles() {
         CopiedFiles copied = new CopiedFiles(StoreInternals.innermost(broker.getMessageStore()));
-        fileTimes.start(
-                () -> {
-                    copied.update(Optional.ofNullable(roles.followingWithCommonHistory())
-                            .map(role -> logOf(role.masterAddress())::fileAgesMs));
-                    return CopiedFiles.PERIOD_MS;
-                },
-                failure -> {});
+        jobs.add(JobKind.DATE_COPIED_FILES)
+                .repeatAfter(
+                        0,
+                        () -> copied.update(Optional.ofNullable(roles.followingWithCommonHistory())
+                                .map(role -> logOf(role.masterAddress())::fileAgesMs)));
     }
 
     /** Gives the role back first. The broker is then stopped, whether or not that succeeded. */
     void stop(Runnable stopBroker) {
         ports.beginStop();
-        keepAlive.end();
         monitor.close();
-        fileTimes.end();
         companion.ifPresent(BrokerCompanion::brokerStops);
         try {
             OrderlyStop.giveRoleBack(agent, replica, permit, forwarding, virtualIp, routes);
         } finally {
-            services.close(housekeeping);
-            losses.close();
-            extent.close();
+            services.close(storeJobs);
+            jobs.end();
+            losses.truncations().close();
             comparer.ifPresent(LogComparer::close);
             try {
                 stopBroker.run();
             } finally {
-                housekeeping.shutdown();
+                storeJobs.end();
             }
         }
     }
@@ -539,7 +521,7 @@ final class AgentAssembly {
     void closeStore(Runnable closeStore) {
         ports.closeStore(new RequestRouting(broker, tables), forwarding, virtualIp.isUsed(), () -> {
             closeStore.run();
-            endHousekeeping();
+            endStoreJobs();
             unlockStore();
         });
     }
@@ -552,14 +534,10 @@ final class AgentAssembly {
         }
     }
 
-    /** It writes to the store, which the next process may open while this one still forwards. */
-    private void endHousekeeping() {
-        housekeeping.shutdown();
-        try {
-            housekeeping.awaitTermination(1, TimeUnit.MINUTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** They write to the store, which the next process may open while this one still forwards. */
+    private void endStoreJobs() {
+        storeJobs.endAndWait(LAST_WRITES_WITHIN_MS);
+        losses.truncations().awaitClosed(LAST_WRITES_WITHIN_MS);
     }
 
     private void stopAgent() {

@@ -10,10 +10,10 @@ import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.auth.pipeline.AuthenticationPipeline;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 
 /** Wires what tells the replicas of the group from other callers, on all ports of a broker. */
@@ -57,9 +57,9 @@ final class BrokerAdmission {
         return new CredentialsQuestion(credentials);
     }
 
-    ReplicationAdmission replicationPort(Supplier<RemotingClient> client) {
+    ReplicationAdmission replicationPort(Peers peers) {
         GroupIdentity group = GroupIdentity.of(settings.broker());
         return new ReplicationAdmission(
-                credentials, group, replicas, address -> CredentialsQuestion.ask(client.get(), group, address));
+                credentials, group, replicas, address -> CredentialsQuestion.ask(peers, group, address));
     }
 }

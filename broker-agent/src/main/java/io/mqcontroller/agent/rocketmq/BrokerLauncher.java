@@ -3,7 +3,9 @@ package io.mqcontroller.agent.rocketmq;
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
 import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.jobs.Scheduler;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.kubernetes.KubernetesApi;
 import io.mqcontroller.agent.probes.BrokerCondition;
 import io.mqcontroller.agent.probes.ProbeServer;
@@ -20,7 +22,6 @@ import io.mqcontroller.agent.rocketmq.logging.LoggedErrors;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
 import io.mqcontroller.agent.rocketmq.process.ProxyInProcess;
 import io.mqcontroller.agent.runtime.AgentConfig;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.runtime.StartReporter;
 import io.mqcontroller.agent.runtime.WorkMonitor;
@@ -45,8 +46,7 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /** Reads the configuration, checks the store and starts the broker, unless an option asks for less. */
 final class BrokerLauncher {
-    private static final int START_CHECKS = 60;
-    private static final long START_CHECK_MS = 250;
+    private static final long ROLE_WITHIN_MS = 15_000;
 
     /** Not 0, so that a supervisor restarts the broker. */
     private static final int EXIT_RESTART = 75;
@@ -203,11 +203,11 @@ final class BrokerLauncher {
         if (!broker.initialize()) {
             throw StartFailure.of("RocketMQ cannot load the store", errors.describe());
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "mqbroker-shutdown"));
+        Runtime.getRuntime().addShutdownHook(OwnThread.SHUTDOWN.newThread(() -> stop(broker)));
         broker.start();
     }
 
-    private static void announce(AgentBrokerController broker) throws InterruptedException {
+    private static void announce(AgentBrokerController broker) {
         BrokerConfig config = broker.getBrokerConfig();
         System.out.printf(
                 "The broker[%s, %s] with agent boot success. serializeType=%s%n",
@@ -216,22 +216,17 @@ final class BrokerLauncher {
     }
 
     /** Waits until the broker has a role, or the agent says what keeps it from one, or a while has passed. */
-    private static Optional<String> problemOfTheStart(AgentBrokerController broker) throws InterruptedException {
-        for (int i = 0; i < START_CHECKS; i++) {
-            Optional<AgentStatus> settled = broker.condition()
-                    .map(BrokerCondition::status)
-                    .filter(now -> now.roleEpoch() > 0 || !now.problem().isEmpty());
-            if (settled.isPresent()) {
-                return settled.map(AgentStatus::problem).filter(problem -> !problem.isEmpty());
-            }
-            Thread.sleep(START_CHECK_MS);
-        }
-        return Optional.empty();
+    private static Optional<String> problemOfTheStart(AgentBrokerController broker) {
+        Supplier<Optional<AgentStatus>> settled = () -> broker.condition()
+                .map(BrokerCondition::status)
+                .filter(now -> now.roleEpoch() > 0 || !now.problem().isEmpty());
+        Wait.until(() -> settled.get().isPresent(), ROLE_WITHIN_MS);
+        return settled.get().map(AgentStatus::problem).filter(problem -> !problem.isEmpty());
     }
 
     /** Returns when the store is closed: RocketMQ's client waits three more seconds for a thread that ends with the process anyway. */
     private static void stop(AgentBrokerController broker) {
-        BrokerAgent.daemons("mqbroker-stop").newThread(broker::shutdown).start();
+        OwnThread.SHUTDOWN.newThread(broker::shutdown).start();
         try {
             broker.awaitClosed();
         } catch (InterruptedException e) {

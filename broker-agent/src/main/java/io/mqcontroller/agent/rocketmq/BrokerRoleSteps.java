@@ -1,11 +1,11 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.RouteHandover;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
-import io.mqcontroller.agent.rocketmq.tables.SmallFileSync;
 import io.mqcontroller.agent.spi.MasterRole;
 import java.util.Optional;
 import org.apache.rocketmq.broker.BrokerController;
@@ -18,8 +18,10 @@ record BrokerRoleSteps(
         MasterServices services,
         VirtualIp virtualIp,
         RouteHandover routes,
-        SmallFileSync smallFiles)
+        Job smallFileSync)
         implements StoreRoleSwitch.Broker {
+    /** The join and the first writes get the disk first. */
+    private static final long SYNC_AFTER_SWITCH_MS = 300;
 
     @Override
     public void stopWriting() throws InterruptedException {
@@ -42,7 +44,7 @@ record BrokerRoleSteps(
         // Name servers take the topics of a new master only under a version that is newer than the last master's.
         broker.getTopicConfigManager().getDataVersion().nextVersion(epoch);
         virtualIp.follow(leading.orElse(null));
-        smallFiles.syncSoon();
+        smallFileSync.wakeAfter(SYNC_AFTER_SWITCH_MS);
         broker.getReplicasManager().setFenced(false);
         if (leading.isPresent()) {
             register();

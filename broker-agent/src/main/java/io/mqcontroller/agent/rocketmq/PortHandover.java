@@ -1,13 +1,14 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.companion.Companion;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientConnections;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.process.BrokerCompanion;
 import io.mqcontroller.agent.rocketmq.process.HandoverFile;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -16,8 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class PortHandover {
-    private static final long CHECK_MS = 5;
 
     /** Clients wait no longer for a response. */
     private static final long CALL_MS = 3_000;
@@ -78,7 +76,7 @@ final class PortHandover {
 
     /** Does not wait, because a stalled disk must not delay the switchover. */
     void beginStop() {
-        inBackground(() -> {
+        JobKind.HAND_OVER_PORTS.execute(() -> {
             try {
                 file.complete(Optional.of(HandoverFile.lock(store)));
             } catch (IOException | RuntimeException e) {
@@ -103,7 +101,7 @@ final class PortHandover {
         broker.setRemotingServer(closedPort());
         broker.setFastRemotingServer(closedPort());
         if (!forwarding.isStopping()) {
-            inBackground(() -> ports.forEach(RemotingServer::shutdown));
+            JobKind.HAND_OVER_PORTS.execute(() -> ports.forEach(RemotingServer::shutdown));
             closeStore.run();
             releaseAddresses.run();
             file.join().ifPresent(locked -> release(locked, forwarding));
@@ -113,15 +111,13 @@ final class PortHandover {
             closeStore.run();
             file.join().ifPresent(locked -> {
                 release(locked, forwarding);
-                inBackground(() -> handOverWhenWanted(locked, ports));
+                JobKind.HAND_OVER_PORTS.execute(() -> handOverWhenWanted(locked, ports));
             });
             forwarding.awaitQuiet(roleChangeMs -> !addressMoves && connections.expectsSends(roleChangeMs));
             if (handedOver || addressMoves) {
                 moveProducers();
             }
             forwarding.awaitClientsGone();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             ports.forEach(RemotingServer::shutdown);
         }
@@ -140,9 +136,7 @@ final class PortHandover {
     }
 
     private void handOverWhenWanted(HandoverFile released, List<RemotingServer> ports) {
-        while (!released.arePortsWanted()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_MS));
-        }
+        Wait.until(released::arePortsWanted, Wait.UNLIMITED);
         // First, because the next process continues as soon as the ports are free.
         releaseAddresses.run();
         for (RemotingServer port : ports) {
@@ -156,17 +150,10 @@ final class PortHandover {
     }
 
     /** Makes the remaining producers reconnect between two sends. Their route does not change if it leads to the master again. */
-    private void moveProducers() throws InterruptedException {
+    private void moveProducers() {
         List<Channel> producers = connections.ofProducers();
         producers.forEach(CallsInFlight::closeWhenIdle);
-        long beganNanos = System.nanoTime();
-        while (producers.stream().anyMatch(Channel::isActive) && Clock.msSince(beganNanos) < CALL_MS) {
-            Thread.sleep(CHECK_MS);
-        }
-    }
-
-    private static void inBackground(Runnable task) {
-        BrokerAgent.daemons("mqagent-ports").newThread(task).start();
+        Wait.until(() -> producers.stream().noneMatch(Channel::isActive), CALL_MS);
     }
 
     private static RemotingServer closedPort() {

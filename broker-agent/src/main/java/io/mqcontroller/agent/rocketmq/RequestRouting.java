@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq;
 
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
@@ -43,9 +45,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -157,17 +157,11 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                         new AdmittingExecutor(admission, kind, served.getObject2())));
     }
 
-    /** Moves the routed requests to a thread that outlives the store, with which RocketMQ stops its own. One keeps their order. */
+    /** Moves the routed requests to a queue that outlives the store, with which RocketMQ stops its own threads. */
     void outliveStore() {
         runOn(
                 RequestKind.codesOf(kind -> kind != RequestKind.ADMIN),
-                new ThreadPoolExecutor(
-                        1,
-                        1,
-                        0,
-                        TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(MAX_WAITING_AT_STOP),
-                        BrokerAgent.daemons("mqagent-forwarding")));
+                new TaskQueue(JobKind.FORWARD_AT_STOP, MAX_WAITING_AT_STOP));
     }
 
     private void replace(
@@ -198,10 +192,10 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     void serveAgentRequests(BrokerAgent agent, DamageReports damageReports, CredentialsQuestion credentials) {
         // One range at a time, so that clients keep the disk.
-        ExecutorService logReader = reader("mqagent-log-reader");
+        ExecutorService logReader = new TaskQueue(JobKind.SERVE_LOG, MAX_WAITING_LOG_READS);
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
-        // Its own thread, because a switchover waits for these responses.
-        ExecutorService queueReader = reader("mqagent-queue-reader");
+        // Its own queue, because a switchover waits for these responses.
+        ExecutorService queueReader = new TaskQueue(JobKind.SERVE_QUEUES, MAX_WAITING_LOG_READS);
         ReplicatedQueues queues = ReplicatedQueues.of(StoreInternals.innermost(broker.getMessageStore()));
         LogRanges log = new LogRanges(StoreInternals.innermost(broker.getMessageStore()));
         ConfirmedHaService replication =
@@ -239,7 +233,7 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
                         writes,
                         new AnswerGate(writes),
                         (ctx, request) -> false));
-        ExecutorService thread = reader("mqagent-resend");
+        ExecutorService thread = new TaskQueue(JobKind.SERVE_RESENDS, MAX_WAITING_LOG_READS);
         for (RemotingServer port : ports()) {
             port.registerProcessor(AgentRequest.RESEND_CHECK.code(), resends, thread);
             port.registerProcessor(AgentRequest.RESEND_STORE.code(), resends, thread);
@@ -248,12 +242,5 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
 
     private List<RemotingServer> ports() {
         return List.of(broker.getRemotingServer(), broker.getFastRemotingServer());
-    }
-
-    private static ExecutorService reader(String name) {
-        ThreadPoolExecutor thread = new ThreadPoolExecutor(
-                1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_LOG_READS), BrokerAgent.daemons(name));
-        thread.prestartCoreThread();
-        return thread;
     }
 }

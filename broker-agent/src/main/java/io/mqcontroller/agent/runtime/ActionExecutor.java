@@ -4,6 +4,9 @@ import io.mqcontroller.agent.core.AckRule;
 import io.mqcontroller.agent.core.AgentAction;
 import io.mqcontroller.agent.core.AgentEvent;
 import io.mqcontroller.agent.core.AgentSettings;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.OwnThread;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.MasterRole;
@@ -26,7 +29,6 @@ final class ActionExecutor implements AgentAction.Executor {
             Clock clock,
             PeerQuestions peers,
             StoreProbe probe,
-            ExecutorService disk,
             AgentListener listener) {}
 
     private interface Switch {
@@ -37,7 +39,8 @@ final class ActionExecutor implements AgentAction.Executor {
     private final Consumer<AgentEvent> mailbox;
     private final Runnable whenStopped;
     private final IdentityFile identityFile;
-    private final ExecutorService switches = BrokerAgent.singleThread("mqagent-switch");
+    private final ExecutorService switches = OwnThread.ROLE_SWITCH.newPool(1);
+    private final TaskQueue identityWrites = new TaskQueue(JobKind.STORE_IDENTITY);
     private final PortProbe portProbe = new PortProbe();
     private final RoleChangeCommand roleChange;
     private volatile long brokerId;
@@ -68,7 +71,7 @@ final class ActionExecutor implements AgentAction.Executor {
 
     void close() {
         switches.shutdownNow();
-        portProbe.close();
+        identityWrites.shutdownNow();
         roleChange.close();
         parts.controller().close();
     }
@@ -90,7 +93,7 @@ final class ActionExecutor implements AgentAction.Executor {
 
     @Override
     public void storeIdentity(AgentAction.StoreIdentity action) {
-        parts.disk().execute(() -> {
+        identityWrites.offer(() -> {
             try {
                 identityFile.store(action.identity());
                 mailbox.accept(new AgentEvent.IdentityStored());

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.runtime;
 
-import io.mqcontroller.agent.spi.AgentListener;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,17 +22,6 @@ public final class AgentFailure extends Error {
             } catch (RuntimeException | Error e) {
                 Thread thread = Thread.currentThread();
                 thread.getUncaughtExceptionHandler().uncaughtException(thread, new AgentFailure(e));
-            }
-        };
-    }
-
-    /** Wraps a periodic task, whose next run may succeed whatever this one lacked: a page of a mapped file, memory or a thread. */
-    public static Runnable logged(Runnable task, AgentListener log) {
-        return () -> {
-            try {
-                task.run();
-            } catch (RuntimeException | Error e) {
-                log.warn("a periodic task has failed, and runs again", e);
             }
         };
     }

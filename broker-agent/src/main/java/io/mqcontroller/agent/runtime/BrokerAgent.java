@@ -10,6 +10,9 @@ import io.mqcontroller.agent.core.Identity;
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.core.SlaveProgress;
 import io.mqcontroller.agent.core.Unfitness;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.BrokerReplica;
 import io.mqcontroller.agent.spi.Durability;
@@ -22,8 +25,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,10 +38,7 @@ import java.util.stream.Stream;
  * <p>The broker starts fenced: {@link WritePermit} refuses everything until the agent has been told a role.
  */
 public final class BrokerAgent {
-    /** Shorter than a slave that has lost its connection stays in the set: the cause may be this store. */
-    private static final long PROBE_PERIOD_MS = 500;
 
-    private static final long RESOLVE_PERIOD_MS = 30_000;
     /** Limit of the mailbox: an agent that is so far behind has other troubles than those it would be told of. */
     private static final int MAX_MAIL = 10_000;
 
@@ -53,7 +51,7 @@ public final class BrokerAgent {
     private final BlockingQueue<AgentEvent> mailbox = new LinkedBlockingQueue<>(MAX_MAIL);
     private final AtomicBoolean looksSoon = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final ScheduledExecutorService disk;
+    private final JobScope jobs = new JobScope();
     private final PeerQuestions peers;
     private final StoreProbe probe;
     private final Controllers controllers;
@@ -94,7 +92,7 @@ public final class BrokerAgent {
             Supplier<String> controllerAddr,
             ControllerAccess access,
             AgentListener listener) {
-        this(config, replica, permit, controllerAddr, access, RESOLVE_PERIOD_MS, listener);
+        this(config, replica, permit, controllerAddr, access, JobKind.RESOLVE_CONTROLLERS.periodMs(), listener);
     }
 
     BrokerAgent(
@@ -111,18 +109,16 @@ public final class BrokerAgent {
         this.permit = permit;
         this.listener = listener;
         core = new AgentCore(config.settings());
-        disk = singleThread("mqagent-disk");
         ControllerCodec codec = new ControllerCodec(config, replica);
         peers = new PeerQuestions(codec.group(), replica, this::tell);
         probe = new StoreProbe(replica);
         controllers = new Controllers(controllerAddr, config.get(AgentKeys.LOOK_UP_CONTROLLERS));
         link = new ControllerLink(codec, replica, access, text -> listener.warn(text, null), this::tell);
         executor = new ActionExecutor(
-                new ActionExecutor.Parts(config, link, replica, permit, clock, peers, probe, disk, listener),
+                new ActionExecutor.Parts(config, link, replica, permit, clock, peers, probe, listener),
                 this::tell,
                 stopped::countDown);
-        thread = new Thread(AgentFailure.ifEnds(this::run), "mqagent");
-        thread.setDaemon(true);
+        thread = OwnThread.CORE.newThread(AgentFailure.ifEnds(this::run));
     }
 
     /** Makes the replica's saved tails known to the controllers, and accessible through them. To be called before {@link #start}. */
@@ -142,13 +138,11 @@ public final class BrokerAgent {
         String checkCode = config.settings().address() + ";" + System.currentTimeMillis();
         tell(new AgentEvent.Started(identity, checkCode, controllers.now(), report()));
         thread.start();
-        disk.scheduleWithFixedDelay(
-                AgentFailure.ifEnds(probe), PROBE_PERIOD_MS, PROBE_PERIOD_MS, TimeUnit.MILLISECONDS);
-        disk.scheduleWithFixedDelay(
-                AgentFailure.logged(() -> tell(new AgentEvent.ControllersResolved(controllers.now())), listener),
-                resolvePeriodMs,
-                resolvePeriodMs,
-                TimeUnit.MILLISECONDS);
+        jobs.add(JobKind.PROBE_STORE).repeat(probe::run);
+        jobs.add(JobKind.RESOLVE_CONTROLLERS).startAfter(resolvePeriodMs, () -> {
+            tell(new AgentEvent.ControllersResolved(controllers.now()));
+            return resolvePeriodMs;
+        });
     }
 
     /**
@@ -223,7 +217,7 @@ public final class BrokerAgent {
         ended = true;
         thread.interrupt();
         executor.close();
-        disk.shutdownNow();
+        jobs.end();
     }
 
     private void tell(AgentEvent event) {
@@ -291,12 +285,6 @@ public final class BrokerAgent {
                 replica.switchProgress(),
                 replica.mayWithhold(),
                 replica.syncedOffset());
-    }
-
-    static ScheduledExecutorService singleThread(String name) {
-        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, daemons(name));
-        executor.setRemoveOnCancelPolicy(true);
-        return executor;
     }
 
     /** Makes daemon threads, which keep no process from ending. */

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.runtime;
 
 import com.google.protobuf.ByteString;
+import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.proto.config.Addresses;
 import io.mqcontroller.proto.controller.ClientFrame;
 import io.mqcontroller.proto.controller.ProofRequest;
@@ -58,10 +59,8 @@ public final class ControllerConnection implements AutoCloseable {
         this.access = access;
         this.hello = hello;
         this.listener = listener;
-        reader = new Thread(this::runReader, "mqagent-controller-in");
-        writer = new Thread(this::runWriter, "mqagent-controller-out");
-        reader.setDaemon(true);
-        writer.setDaemon(true);
+        reader = OwnThread.CONTROLLER_READER.newThread(this::runReader);
+        writer = OwnThread.CONTROLLER_WRITER.newThread(this::runWriter);
     }
 
     /** Connects, on a thread of its own. */

@@ -2,14 +2,14 @@ package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.AddressPlacement;
 import io.mqcontroller.agent.core.AddressPlacement.Step;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -26,10 +26,9 @@ public final class MasterAddress implements MovingAddress {
     private final Consumer<String> closeConsumers;
     private final Consumer<String> complaints;
     private final Commands commands;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-master-address"));
+    private final TaskQueue steps = new TaskQueue(JobKind.PLACE_VIRTUAL_IP);
     private final Clock clock = new Clock();
-    /** The thread's. */
+    /** Belongs to {@link #steps}. */
     private final AddressPlacement placement = new AddressPlacement();
 
     private volatile boolean held;
@@ -82,8 +81,7 @@ public final class MasterAddress implements MovingAddress {
     /** From now on the address is only where it belongs. */
     @Override
     public void start() {
-        thread.scheduleWithFixedDelay(
-                AgentFailure.ifEnds(this::look), 0, AddressPlacement.LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+        new Job(JobKind.PLACE_VIRTUAL_IP).repeatOn(steps, 0, JobKind.PLACE_VIRTUAL_IP.periodMs(), this::look);
     }
 
     @Override
@@ -106,7 +104,7 @@ public final class MasterAddress implements MovingAddress {
                             look();
                             held = isHere();
                         },
-                        thread)
+                        steps)
                 .join();
     }
 
@@ -114,7 +112,7 @@ public final class MasterAddress implements MovingAddress {
     @Override
     public void letGo() {
         held = false;
-        thread.execute(() -> {
+        steps.offer(() -> {
             placement.endMaster();
             held = false; // It may have been about to be taken.
         });
@@ -129,7 +127,7 @@ public final class MasterAddress implements MovingAddress {
     /** Takes it off at once, if it is still here: nobody serves its clients on this machine any more. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        steps.shutdownNow();
         if (isHere()) {
             commands.run(KEY, letGoCommand(), complaints);
         }
@@ -142,10 +140,8 @@ public final class MasterAddress implements MovingAddress {
             step = next();
         }
         if (step == Step.ANNOUNCE) {
-            // Takes a second, in which this thread may have to let the address go.
-            BrokerAgent.daemons("mqagent-announcement")
-                    .newThread(this::announce)
-                    .start();
+            // Takes a second, in which the address may have to be removed.
+            JobKind.ANNOUNCE_VIRTUAL_IP.execute(this::announce);
         } else if (step == Step.REMOVE) {
             closeConsumers.accept(address);
             run(letGoCommand());
@@ -177,7 +173,7 @@ public final class MasterAddress implements MovingAddress {
 
     private void run(List<String> command) {
         if (!commands.run(KEY, command, complaints)) {
-            thread.execute(placement::giveUp);
+            steps.offer(placement::giveUp);
         }
     }
 }

@@ -1,38 +1,26 @@
 package io.mqcontroller.agent.runtime;
 
 import io.mqcontroller.agent.core.PortState;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Tries whether a TCP port is open, on a thread of its own, one address at a time. */
-final class PortProbe implements AutoCloseable {
+/** Tries whether a TCP port is open, one address at a time. */
+final class PortProbe {
     private static final int CONNECT_TIMEOUT_MS = 500;
 
-    private final ThreadPoolExecutor thread;
-
-    PortProbe() {
-        thread = new ThreadPoolExecutor(
-                0,
-                1,
-                5,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                BrokerAgent.daemons("mqagent-knock"),
-                new ThreadPoolExecutor.DiscardPolicy());
-    }
+    private final TaskQueue probes = new TaskQueue(JobKind.PROBE_MASTER_PORT, 0);
 
     /**
      * @param outcome not called while another address is being tried
      */
     void probe(String address, Consumer<PortState> outcome) {
-        thread.execute(() -> outcome.accept(stateOf(address)));
+        probes.offer(() -> outcome.accept(stateOf(address)));
     }
 
     private static PortState stateOf(String address) {
@@ -47,10 +35,5 @@ final class PortProbe implements AutoCloseable {
         } catch (IOException e) {
             return PortState.UNKNOWN;
         }
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
     }
 }

@@ -1,10 +1,9 @@
 package io.mqcontroller.agent.runtime;
 
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -16,15 +15,7 @@ public final class RoleChangeCommand implements AutoCloseable {
 
     private final List<String> command;
     private final Consumer<String> complaints;
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            0,
-            1,
-            5,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAX_WAITING),
-            BrokerAgent.daemons("mqagent-role-change"),
-            // What it is now matters more than what it was.
-            new ThreadPoolExecutor.DiscardOldestPolicy());
+    private final TaskQueue runs = new TaskQueue(JobKind.ROLE_CHANGE_COMMAND, MAX_WAITING);
 
     /**
      * What the program is told, in this order.
@@ -46,7 +37,7 @@ public final class RoleChangeCommand implements AutoCloseable {
 
     void tell(Change change) {
         if (!command.isEmpty()) {
-            thread.execute(() -> run(command, change, complaints));
+            runs.replaceOldestIfFull(() -> run(command, change, complaints));
         }
     }
 
@@ -60,6 +51,6 @@ public final class RoleChangeCommand implements AutoCloseable {
     /** Runs what waits, and takes nothing more. */
     @Override
     public void close() {
-        thread.shutdown();
+        runs.shutdown();
     }
 }

@@ -36,7 +36,7 @@ final class StoreProbe implements Runnable {
         running = true;
         try {
             take(began, replica.probeFitness());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             take(began, Code.STORE_FAILING.because("the store could not be probed: " + e));
         } finally {
             running = false;

@@ -3,13 +3,13 @@ package io.mqcontroller.agent.runtime;
 import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.core.health.WorkEstimate;
 import io.mqcontroller.agent.core.health.WorkProgress;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.spi.AgentListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
 /** Samples the broker's long steps each second, logs their progress, and keeps it for the controllers. For any thread. */
 @NullMarked
 public final class WorkMonitor {
-    private static final long PERIOD_MS = 1_000;
     private static final long FIRST_LINE_MS = 5_000;
 
     /** The pause between two lines grows with the step's duration, up to this. */
@@ -25,7 +24,6 @@ public final class WorkMonitor {
 
     private final AgentListener log;
     private final List<Step> steps = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService thread = BrokerAgent.singleThread("mqagent-work");
     private volatile List<WorkProgress> progress = List.of();
 
     public WorkMonitor(AgentListener log) {
@@ -37,13 +35,12 @@ public final class WorkMonitor {
         steps.add(new Step(work, remaining));
     }
 
-    /** @param afterSample gets each result, on the monitor's thread */
+    /** @param afterSample gets each result, and may wait for the network */
     public void start(Consumer<List<WorkProgress>> afterSample) {
-        Runnable sample = () -> {
+        new Job(JobKind.SAMPLE_PROGRESS).repeatAfter(0, () -> {
             sample(Clock.monotonicMs());
             afterSample.accept(progress);
-        };
-        thread.scheduleWithFixedDelay(AgentFailure.logged(sample, log), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        });
     }
 
     /** The steps that are under way. */

@@ -1,7 +1,8 @@
 package io.mqcontroller.agent.truncation;
 
-import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.runtime.TruncationHandler;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.Durability;
@@ -13,9 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -25,17 +24,15 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs all work on a store's saved tails on one thread, and publishes their state to the other threads. */
+/** Runs all work on a store's saved tails in order, and publishes their state to the other threads. */
 public final class TruncationService implements TruncationHandler, AutoCloseable {
-    private static final long PERIOD_MS = 500;
     private static final int MAX_WAITING_REQUESTS = 8;
 
     private final Host host;
     private final SavedTails tails;
     private final AutomaticResend automatic;
     private final Semaphore requests = new Semaphore(MAX_WAITING_REQUESTS);
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-truncated"));
+    private final TaskQueue work = new TaskQueue(JobKind.PROCESS_TRUNCATED);
     private volatile TruncationReport report = TruncationReport.getDefaultInstance();
     private volatile Set<String> disposable = Set.of();
     private volatile List<String> lostTails = List.of();
@@ -64,7 +61,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(AgentFailure.logged(this::poll, host.log()), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        new Job(JobKind.PROCESS_TRUNCATED).repeatOn(work, 0, JobKind.PROCESS_TRUNCATED.periodMs(), this::poll);
     }
 
     /** Whether the tail in this directory is known to be harmless, resent or dismissed. Any thread. */
@@ -95,7 +92,7 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
             respond.accept(error("the broker is busy with other requests for truncated messages; try again"));
         } else {
             try {
-                thread.execute(() -> respond.accept(serve(request)));
+                work.execute(() -> respond.accept(serve(request)));
             } catch (RejectedExecutionException closed) {
                 requests.release();
                 respond.accept(stopping());
@@ -171,6 +168,11 @@ public final class TruncationService implements TruncationHandler, AutoCloseable
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        work.shutdownNow();
+    }
+
+    /** Waits for the step that {@link #close} has left running, because it may write to the store. */
+    public void awaitClosed(long timeoutMs) {
+        work.awaitTermination(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

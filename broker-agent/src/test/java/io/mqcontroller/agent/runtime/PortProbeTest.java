@@ -8,16 +8,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PortProbeTest {
     private final PortProbe portProbe = new PortProbe();
-
-    @AfterEach
-    void close() {
-        portProbe.close();
-    }
 
     private PortState stateOf(String address) throws Exception {
         CompletableFuture<PortState> state = new CompletableFuture<>();

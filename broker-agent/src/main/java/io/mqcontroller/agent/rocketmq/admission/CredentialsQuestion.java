@@ -1,12 +1,10 @@
 package io.mqcontroller.agent.rocketmq.admission;
 
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.OptionalLong;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -29,19 +27,17 @@ public record CredentialsQuestion(BrokerCredentials own) implements NettyRequest
     }
 
     /** Waits for the response. */
-    public static Answer ask(RemotingClient client, GroupIdentity group, String address) {
+    public static Answer ask(Peers peers, GroupIdentity group, String address) {
         try {
             RemotingCommand response =
-                    new Peer(client, address, TIMEOUT_MS).call(group.request(AgentRequest.AUTHENTICATES.code()));
+                    Peers.await(peers.callNow(address, group.request(AgentRequest.AUTHENTICATES.code()), TIMEOUT_MS));
             if (response.getCode() == ResponseCode.SUCCESS && response.getExtFields() != null) {
                 return Boolean.parseBoolean(response.getExtFields().get(FIELD))
                         ? Answer.AUTHENTICATES
                         : Answer.CANNOT_AUTHENTICATE;
             }
-            return AgentRequestAuthorization.mayLackAgent(response.getCode())
-                    ? Answer.CANNOT_AUTHENTICATE
-                    : Answer.NONE;
-        } catch (Peer.UnreachableException e) {
+            return Peers.lacksSupport(response) ? Answer.CANNOT_AUTHENTICATE : Answer.NONE;
+        } catch (Peers.UnreachableException e) {
             return Answer.NONE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

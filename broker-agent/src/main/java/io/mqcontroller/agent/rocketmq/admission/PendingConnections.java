@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.admission;
 
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.OwnThread;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.SocketChannel;
@@ -41,7 +41,7 @@ public final class PendingConnections {
                     pending.keySet(),
                     Comparator.comparingInt(thread -> Collections.frequency(sources, pending.get(thread)))));
         }
-        Thread thread = BrokerAgent.daemons("mqagent-admission").newThread(() -> decide(channel, admission));
+        Thread thread = OwnThread.HANDSHAKE.newThread(() -> decide(channel, admission));
         try {
             thread.start();
             pending.put(thread, channel.socket().getInetAddress());

@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.rocketmq.admission;
 
 import io.mqcontroller.agent.core.ReplicaView;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -23,7 +23,6 @@ public final class ReplicationAdmission {
     /** A new replica connects before its master has been told of it. RocketMQ's slave repeats its handshake after 5 s. */
     private static final long REGISTRATION_MS = 3_000;
 
-    private static final long POLL_MS = 20;
     private static final int READ_TIMEOUT_MS = 10_000;
 
     private final BrokerCredentials credentials;
@@ -150,12 +149,10 @@ public final class ReplicationAdmission {
     }
 
     private Optional<ReplicaView> await(long id, Predicate<ReplicaView> matches) throws InterruptedException {
-        long beganNanos = System.nanoTime();
-        Optional<ReplicaView> replica = replicas.find(id).filter(matches);
-        while (replica.isEmpty() && Clock.msSince(beganNanos) < registrationMs) {
-            Thread.sleep(POLL_MS);
-            replica = replicas.find(id).filter(matches);
+        Wait.until(() -> replicas.find(id).filter(matches).isPresent(), registrationMs);
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the connection was dropped");
         }
-        return replica;
+        return replicas.find(id).filter(matches);
     }
 }

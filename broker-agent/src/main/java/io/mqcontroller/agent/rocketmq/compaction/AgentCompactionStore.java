@@ -1,10 +1,10 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
-import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
-import io.mqcontroller.agent.runtime.AgentFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.common.utils.CleanupPolicyUtils;
@@ -34,7 +33,7 @@ import org.apache.rocketmq.store.queue.ConsumeQueueStore;
  */
 final class AgentCompactionStore extends CompactionStore {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long SWEEP_PERIOD_MS = 1_000;
+    private static final long SWEEP_PERIOD_MS = JobKind.COMPACT.periodMs();
 
     private final DefaultMessageStore store;
     private final LogDirectories directories;
@@ -61,12 +60,7 @@ final class AgentCompactionStore extends CompactionStore {
             queue(id);
             owners.put(id, store.getTopicConfig(id.topic()).orElseGet(TopicConfig::new));
         }
-        getCompactionSchedule()
-                .scheduleWithFixedDelay(
-                        AgentFailure.logged(this::sweep, new BrokerLog()),
-                        SWEEP_PERIOD_MS,
-                        SWEEP_PERIOD_MS,
-                        TimeUnit.MILLISECONDS);
+        new Job(JobKind.COMPACT).repeatOn(getCompactionSchedule(), SWEEP_PERIOD_MS, SWEEP_PERIOD_MS, this::sweep);
     }
 
     /** The readable queues of all compacted topics. */
@@ -93,12 +87,7 @@ final class AgentCompactionStore extends CompactionStore {
             int intervalMs = store.getMessageStoreConfig().getCompactionScheduleInternal();
             // The logs take turns, as in RocketMQ.
             long periodMs = 1L + intervalMs + ThreadLocalRandom.current().nextInt(Math.max(1, intervalMs));
-            getCompactionSchedule()
-                    .scheduleWithFixedDelay(
-                            AgentFailure.logged(queue::compact, new BrokerLog()),
-                            periodMs,
-                            periodMs,
-                            TimeUnit.MILLISECONDS);
+            new Job(JobKind.COMPACT, "of " + id).repeatOn(getCompactionSchedule(), periodMs, periodMs, queue::compact);
             return queue;
         } catch (IOException e) {
             String advice = store.getQueueStore() instanceof ConsumeQueueStore

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.compaction;
 
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
  */
 final class CompactionFollower {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long PERIOD_MS = 500;
+    private static final long PERIOD_MS = JobKind.COMPARE_COMPACTED.periodMs();
     private static final long NOT_READY_MS = 20;
     private static final long MAX_RETRY_MS = 30_000;
 
@@ -33,8 +34,7 @@ final class CompactionFollower {
     private final Map<QueueId, LogState> accepted = new ConcurrentHashMap<>();
 
     private final Map<QueueId, String> copying = new ConcurrentHashMap<>();
-    private final FollowerLoop loop =
-            new FollowerLoop("mqagent-copy-compacted", "the comparison of compaction logs", PERIOD_MS);
+    private final Job job = new Job(JobKind.COMPARE_COMPACTED);
     private long retryMs = PERIOD_MS;
     private volatile boolean compared;
 
@@ -71,22 +71,22 @@ final class CompactionFollower {
 
     /** No log is replaced after this call, unless its replacement is under way. */
     void end() {
-        loop.end();
+        job.end();
     }
 
     private boolean isEnded() {
-        return loop.isEnded() || storeIsClosed.getAsBoolean();
+        return job.isEnded() || storeIsClosed.getAsBoolean();
     }
 
     void start() {
-        loop.start(this::roundIfReady, failure -> compared = false);
+        job.onFailure(failure -> compared = false).start(this::roundIfReady);
     }
 
     private long roundIfReady() {
         if (storeIsClosed.getAsBoolean()) {
-            loop.end();
+            job.end();
         }
-        if (loop.isEnded() || !queuesAreEqual.getAsBoolean()) {
+        if (job.isEnded() || !queuesAreEqual.getAsBoolean()) {
             return NOT_READY_MS;
         }
         // A copy that fails near its end must not keep both brokers busy.

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.rocketmq.comparison;
 
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -71,19 +70,18 @@ public final class DamageReports implements NettyRequestProcessor {
      * Reports to the master whether this slave's log is damaged; returns whether the slave has yet to leave the
      * SyncStateSet.
      */
-    boolean tell(RemotingClient client, SlaveRole role, boolean damaged) throws IOException, InterruptedException {
+    boolean tell(Peers peers, SlaveRole role, boolean damaged) throws IOException, InterruptedException {
         RemotingCommand request = notice(role);
         request.addExtField(DAMAGED, Boolean.toString(damaged));
-        return Boolean.parseBoolean(send(client, role, request).getExtFields().get(IN_SYNC));
+        return Boolean.parseBoolean(send(peers, role, request).getExtFields().get(IN_SYNC));
     }
 
     /** Reports to the master that its own log is damaged in this range. */
-    void tellOfMaster(RemotingClient client, SlaveRole role, ByteRange damage)
-            throws IOException, InterruptedException {
+    void tellOfMaster(Peers peers, SlaveRole role, ByteRange damage) throws IOException, InterruptedException {
         RemotingCommand request = notice(role);
         request.addExtField(MASTER_FROM, Long.toString(damage.from()));
         request.addExtField(MASTER_TO, Long.toString(damage.to()));
-        send(client, role, request);
+        send(peers, role, request);
     }
 
     private RemotingCommand notice(SlaveRole role) {
@@ -92,11 +90,11 @@ public final class DamageReports implements NettyRequestProcessor {
         return request;
     }
 
-    private static RemotingCommand send(RemotingClient client, SlaveRole role, RemotingCommand request)
+    private static RemotingCommand send(Peers peers, SlaveRole role, RemotingCommand request)
             throws IOException, InterruptedException {
-        RemotingCommand answer = new Peer(client, role.masterAddress(), TIMEOUT_MS).call(request);
+        RemotingCommand answer = Peers.await(peers.call(role.masterAddress(), request, TIMEOUT_MS));
         if (answer.getCode() != ResponseCode.SUCCESS || answer.getExtFields() == null) {
-            throw new Peer.RejectedException(role.masterAddress(), answer);
+            throw new Peers.RejectedException(role.masterAddress(), answer);
         }
         return answer;
     }

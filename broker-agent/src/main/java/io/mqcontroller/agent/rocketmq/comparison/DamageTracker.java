@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.comparison;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.core.comparison.LogCondition;
 import io.mqcontroller.agent.core.comparison.RepairDecision;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer.Host;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
@@ -138,7 +139,7 @@ final class DamageTracker {
             if (suspects.isEmpty() && !joining.getAsBoolean()) {
                 onWhole(role);
             } else {
-                host.damageReports().tell(host.client().get(), role, true);
+                host.damageReports().tell(host.peers(), role, true);
             }
         }
     }
@@ -177,7 +178,7 @@ final class DamageTracker {
 
     private void tellOfMaster(ByteRange range, SlaveRole role) throws IOException, InterruptedException {
         damageOfMaster.add(range);
-        host.damageReports().tellOfMaster(host.client().get(), role, range);
+        host.damageReports().tellOfMaster(host.peers(), role, range);
         host.listener()
                 .warn("the log of the master " + role.masterId() + " is damaged: " + describe(List.of(range)), null);
     }
@@ -195,8 +196,8 @@ final class DamageTracker {
 
     private void leaveSet(SlaveRole role) throws IOException, InterruptedException {
         long untilMs = nowMs() + LEAVES_SET_WITHIN_MS;
-        while (host.damageReports().tell(host.client().get(), role, true) && nowMs() < untilMs) {
-            TimeUnit.MILLISECONDS.sleep(LOOK_MS);
+        while (host.damageReports().tell(host.peers(), role, true) && nowMs() < untilMs) {
+            Wait.pause(LOOK_MS);
         }
     }
 
@@ -226,7 +227,7 @@ final class DamageTracker {
         condition.onRepaired(repairedBytes, what);
         repairedBytes = 0;
         changed.run();
-        host.damageReports().tell(host.client().get(), role, false);
+        host.damageReports().tell(host.peers(), role, false);
         host.listener().info("this log is " + what);
     }
 

@@ -5,11 +5,14 @@ import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.ComparisonPlan;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.comparison.LogCondition;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.spi.AgentListener;
 import io.mqcontroller.agent.spi.SlaveRole;
 import java.io.IOException;
@@ -18,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /**
@@ -31,7 +33,7 @@ public final class LogComparer implements AutoCloseable {
     private static final long SOON_BYTES_PER_SECOND = 64 * MEGABYTE;
     private static final long LEAST_PASS_MS = 60_000;
     /** More often than a master forgets what it was told. */
-    private static final long LONGEST_PAUSE_MS = 1_000;
+    private static final long LONGEST_PAUSE_MS = JobKind.COMPARE_LOGS.periodMs();
 
     /** A new master first serves the sends that have waited for it. */
     private static final long AFTER_JOIN_MS = 1_000;
@@ -54,12 +56,12 @@ public final class LogComparer implements AutoCloseable {
             Supplier<SavedRanges> saved,
             Supplier<SlaveRole> following,
             Supplier<List<String>> others,
-            Supplier<RemotingClient> client,
+            Peers peers,
             DamageReports damageReports,
             AgentListener listener) {
         LogCopy logOf(String address) {
             return new RemoteLog(
-                    new ReplicaLog(client.get(), GroupIdentity.of(store.getBrokerConfig()), address, TIMEOUT_MS),
+                    new ReplicaLog(peers, GroupIdentity.of(store.getBrokerConfig()), address, TIMEOUT_MS),
                     SOON_BYTES_PER_SECOND);
         }
     }
@@ -72,8 +74,7 @@ public final class LogComparer implements AutoCloseable {
     private final LogCondition condition = new LogCondition();
     private final DamageTracker damageTracker;
     private final ConcurrentLinkedQueue<ByteRange> foundByOthers = new ConcurrentLinkedQueue<>();
-    private final FollowerLoop loop =
-            new FollowerLoop("mqagent-compare", "the comparison of commit logs", LONGEST_PAUSE_MS);
+    private final Job job = new Job(JobKind.COMPARE_LOGS);
     private SlaveRole compared;
     private long joinedMs;
     private volatile ComparisonOrder order = new ComparisonOrder(0, 0);
@@ -94,10 +95,11 @@ public final class LogComparer implements AutoCloseable {
 
     /** Starts the comparison. To be called when the store is loaded. */
     public void start() {
-        loop.start(this::round, failure -> {
-            condition.comparesWithMaster(false);
-            publish();
-        });
+        job.onFailure(failure -> {
+                    condition.comparesWithMaster(false);
+                    publish();
+                })
+                .start(this::round);
     }
 
     /** The progress and results so far. Any thread. */
@@ -117,7 +119,7 @@ public final class LogComparer implements AutoCloseable {
     public void order(ComparisonOrder wanted) {
         if (wanted.number() > order.number()) {
             order = wanted;
-            loop.wake();
+            job.wake();
         }
     }
 
@@ -125,13 +127,13 @@ public final class LogComparer implements AutoCloseable {
     public void foundByOther(ByteRange range) {
         if (foundByOthers.size() < MOST_FOUND_BY_OTHERS) {
             foundByOthers.add(range);
-            loop.wake();
+            job.wake();
         }
     }
 
     @Override
     public void close() {
-        loop.end();
+        job.end();
     }
 
     private long round() throws IOException, InterruptedException {
@@ -184,7 +186,7 @@ public final class LogComparer implements AutoCloseable {
         if (news(part, master).isEmpty()) {
             return;
         }
-        TimeUnit.MILLISECONDS.sleep(SETTLES_WITHIN_MS);
+        Wait.pause(SETTLES_WITHIN_MS);
         List<ByteRange> found = news(part, master);
         if (!found.isEmpty() && role.equals(host.following().get())) {
             found.forEach(damageTracker::suspect);

@@ -1,12 +1,12 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Reads another broker's log: ahead, so that messages need no request each, and no faster than its disk can spare. */
 final class RemoteLog implements LogCopy {
@@ -60,6 +60,6 @@ final class RemoteLog implements LogCopy {
     }
 
     private void rest(long read) throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(read * 1_000 / bytesPerSecond);
+        Wait.pause(read * 1_000 / bytesPerSecond);
     }
 }

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
+import io.mqcontroller.agent.jobs.Wait;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.common.ServiceThread;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -9,9 +10,8 @@ import org.apache.rocketmq.store.DefaultMessageStore;
  * and in 5.3.2 and 5.3.3 90 s, with one core busy, if a part is not confirmed. So the thread is told that it has reached the end.
  */
 public final class DispatcherStop {
-    private static final long LOOK_NANOS = 1_000_000;
     /** For about as long as RocketMQ itself waits for a thread. */
-    private static final int MAX_LOOKS = 90_000;
+    private static final long END_WITHIN_MS = 90_000;
 
     private DispatcherStop() {}
 
@@ -19,10 +19,12 @@ public final class DispatcherStop {
     public static void atOnce(DefaultMessageStore store) {
         ServiceThread dispatcher = askToStop(store);
         // Until it has ended: it may be at work, and overwrite what it was told.
-        for (int i = 0; i < MAX_LOOKS && isAlive(dispatcher); i++) {
-            StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        Wait.despiteInterrupts(
+                () -> {
+                    StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
+                    return !isAlive(dispatcher);
+                },
+                END_WITHIN_MS);
         StoreInternals.dispatchFrom(store, store.getMaxPhyOffset());
     }
 
@@ -32,9 +34,7 @@ public final class DispatcherStop {
             return;
         }
         ServiceThread dispatcher = askToStop(store);
-        for (int i = 0; i < MAX_LOOKS && isAlive(dispatcher) && store.dispatchBehindBytes() > 0; i++) {
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        Wait.despiteInterrupts(() -> !isAlive(dispatcher) || store.dispatchBehindBytes() <= 0, END_WITHIN_MS);
         long reached = store.getReputFromOffset();
         atOnce(store);
         StoreInternals.dispatchFrom(store, reached);
@@ -44,9 +44,7 @@ public final class DispatcherStop {
     public static void awaitEnd(DefaultMessageStore store) {
         ServiceThread dispatcher = askToStop(store);
         // Without a limit: no queue may be changed beside a thread that hangs on the disk.
-        while (isAlive(dispatcher)) {
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        Wait.despiteInterrupts(() -> !isAlive(dispatcher), Wait.UNLIMITED);
     }
 
     private static ServiceThread askToStop(DefaultMessageStore store) {

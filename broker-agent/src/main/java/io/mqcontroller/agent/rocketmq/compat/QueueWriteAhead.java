@@ -3,12 +3,11 @@ package io.mqcontroller.agent.rocketmq.compat;
 import static org.apache.rocketmq.store.ConsumeQueue.CQ_STORE_UNIT_SIZE;
 import static org.apache.rocketmq.store.logfile.DefaultMappedFile.OS_PAGE_SIZE;
 
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.store.CommitLogDispatcher;
 import org.apache.rocketmq.store.ConsumeQueue;
@@ -27,7 +26,7 @@ public final class QueueWriteAhead implements CommitLogDispatcher {
     private static final boolean EVERY_ENTRY = RocketMqRelease.running().has(Trait.QUEUE_GROWS_BY_FAILED_ENTRY);
 
     /** RocketMQ logs the failure and tries the message again at once. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PAUSE_MS = 1_000;
 
     private final DefaultMessageStore store;
 
@@ -83,7 +82,7 @@ public final class QueueWriteAhead implements CommitLogDispatcher {
                 file.getFileChannel().write(entry, file.getWrotePosition() + entry.position());
             }
         } catch (IOException e) {
-            LockSupport.parkNanos(PAUSE_NANOS);
+            Wait.backOff(PAUSE_MS);
             throw new UncheckedIOException(
                     "agent: queue " + queue.getQueueId() + " of " + queue.getTopic()
                             + " cannot be written; consumers receive no new messages from this broker until its disk"

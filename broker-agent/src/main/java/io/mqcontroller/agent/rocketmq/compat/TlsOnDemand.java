@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.compat;
 
+import io.mqcontroller.agent.jobs.JobKind;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
@@ -8,8 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.cert.CertificateException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -44,8 +43,7 @@ public final class TlsOnDemand extends SslContext {
         for (RemotingServer port : ports) {
             StoreInternals.replaceTls(port, mode, tls);
         }
-        // On no thread of the broker's: its timer also connects slaves.
-        CompletableFuture.delayedExecutor(AFTER_MS, TimeUnit.MILLISECONDS).execute(tls::made);
+        JobKind.MAKE_CERTIFICATE.executeAfter(AFTER_MS, tls::made);
         LoggerFactory.getLogger("RocketmqBroker")
                 .info("agent: TLS " + mode.getName()
                         + ", with a certificate that is made for the first client that speaks TLS, or in " + AFTER_MS

@@ -1,17 +1,15 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
-import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
-import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
@@ -23,9 +21,7 @@ import org.apache.rocketmq.store.timer.TimerMessageStore;
  */
 public final class MasterServices {
     /** Clients wait meanwhile. What is not stored by then is repeated by the next master. */
-    private static final long FLUSH_WITHIN_NANOS = 250_000_000;
-
-    private static final long POLL_NANOS = 1_000_000;
+    private static final long FLUSH_WITHIN_MS = 250;
 
     /** For the second write of a request that continues on another thread. It is not counted, but no new one begins. */
     private static final long UNCOUNTED_WRITES_END_WITHIN_MS = 30;
@@ -48,7 +44,7 @@ public final class MasterServices {
     /** Orders a deferred start and a stop. */
     private final Object toggling = new Object();
 
-    private volatile Optional<FollowerLoop> starter = Optional.empty();
+    private volatile Optional<Job> starter = Optional.empty();
 
     /** True at first, because RocketMQ enables pop revival by the configured broker id. */
     private volatile boolean needsStop = true;
@@ -77,21 +73,21 @@ public final class MasterServices {
 
     /** Starts the services shortly after the group has become writable. Does not block. */
     public void start() {
-        FollowerLoop loop = new FollowerLoop("mqagent-start-services", "the start of the master's services", 1_000);
+        Job job = new Job(JobKind.START_SERVICES);
         cancelStart();
-        starter = Optional.of(loop);
-        loop.startAfter(WRITABLE_POLL_MS, new DeferredStart(loop), failure -> {});
+        starter = Optional.of(job);
+        job.startAfter(WRITABLE_POLL_MS, new DeferredStart(job));
         // On a slave this thread sleeps for 5 s and then forgets what was popped, even if it is master by then.
         broker.getPopMessageProcessor().getPopBufferMergeService().wakeup();
     }
 
-    private final class DeferredStart implements FollowerLoop.Round {
-        private final FollowerLoop loop;
+    private final class DeferredStart implements Job.Round {
+        private final Job job;
         private final long sinceNanos = System.nanoTime();
         private boolean due;
 
-        DeferredStart(FollowerLoop loop) {
-            this.loop = loop;
+        DeferredStart(Job job) {
+            this.job = job;
         }
 
         @Override
@@ -101,7 +97,7 @@ public final class MasterServices {
                 return due ? FIRST_WRITES_MS : WRITABLE_POLL_MS;
             }
             synchronized (toggling) {
-                if (!loop.isEnded()) {
+                if (!job.isEnded()) {
                     toggle.accept(true);
                     // A close does not wait for this lock.
                     if (closed) {
@@ -109,7 +105,7 @@ public final class MasterServices {
                     }
                 }
             }
-            loop.end();
+            job.end();
             return 0;
         }
     }
@@ -122,17 +118,12 @@ public final class MasterServices {
     }
 
     private void cancelStart() {
-        starter.ifPresent(FollowerLoop::end);
+        starter.ifPresent(Job::end);
     }
 
     /** Stores what the services have buffered or begun, and records their progress. The writes of clients must have ended. */
     public void flush() {
-        long beganNanos = System.nanoTime();
-        writes.letOwnWritesPass(() -> {
-            while (!flushSome() && System.nanoTime() - beganNanos < FLUSH_WITHIN_NANOS) {
-                LockSupport.parkNanos(POLL_NANOS);
-            }
-        });
+        writes.letOwnWritesPass(() -> Wait.until(this::flushSome, FLUSH_WITHIN_MS));
         Optional.ofNullable(broker.getTimerMessageStore()).ifPresent(TimerMessageStore::prepareTimerCheckPoint);
     }
 
@@ -170,7 +161,7 @@ public final class MasterServices {
         }
         writes.awaitNoneOrThrow();
         if (needsStop) {
-            Thread.sleep(UNCOUNTED_WRITES_END_WITHIN_MS);
+            Wait.pause(UNCOUNTED_WRITES_END_WITHIN_MS);
         }
         needsStop = false;
     }
@@ -178,17 +169,16 @@ public final class MasterServices {
     /**
      * Before the broker ends, which waits for their threads.
      *
-     * @param thread runs until the broker has ended
+     * @param jobs run until the broker has ended
      */
-    public void close(ScheduledExecutorService thread) {
+    public void close(JobScope jobs) {
         cancelStart();
         abandonWrites();
         closed = true;
         // RocketMQ stops it only seconds later. Until then it would log each rejected delivery, ten times a second.
         // changeScheduleServiceStatus would wait for the broker's monitor, which a registration can hold.
         broker.getScheduleMessageService().stop();
-        thread.scheduleWithFixedDelay(
-                AgentFailure.logged(this::forgetPopsIfFenced, new BrokerLog()), 1, 1, TimeUnit.SECONDS);
+        jobs.add(JobKind.FORGET_POPS).repeat(this::forgetPopsIfFenced);
     }
 
     /** At its end RocketMQ tries for 90 s to write down what was popped. No offset is committed for that, so it is popped again. */

@@ -1,5 +1,7 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import io.mqcontroller.agent.jobs.Wait;
+import io.mqcontroller.agent.runtime.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -7,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.rocketmq.broker.processor.PopBufferMergeService;
@@ -64,8 +65,8 @@ public final class OwnWrites implements PutMessageHook {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    private static final long POLL_MS = 5;
     private static final long MAX_PAUSE_MS = 500;
+    private static final long MIN_PAUSE_MS = 5;
 
     /** Longer than RocketMQ waits for the disk and for slaves. */
     private static final long OUTCOME_WITHIN_MS = 30_000;
@@ -122,7 +123,7 @@ public final class OwnWrites implements PutMessageHook {
         Original original = new Original(message);
         PutMessageResult result = attempt(message);
         boolean warned = false;
-        for (long pauseMs = 0; !isFinal(result); pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs + POLL_MS)) {
+        for (long pauseMs = 0; !isFinal(result); pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs + MIN_PAUSE_MS)) {
             if (pauseMs == MAX_PAUSE_MS && !warned) {
                 warned = true;
                 LOG.warn(
@@ -157,13 +158,11 @@ public final class OwnWrites implements PutMessageHook {
 
     /** Returns false if the role has ended. */
     private boolean awaitNextAttempt(long pauseMs) {
-        for (long waitedMs = 0; servicesRun.getAsBoolean(); waitedMs += POLL_MS) {
-            if (waitedMs >= pauseMs && mayAppend.getAsBoolean()) {
-                return true;
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
-        }
-        return false;
+        long beganNanos = System.nanoTime();
+        Wait.despiteInterrupts(
+                () -> !servicesRun.getAsBoolean() || (Clock.msSince(beganNanos) >= pauseMs && mayAppend.getAsBoolean()),
+                Wait.UNLIMITED);
+        return servicesRun.getAsBoolean();
     }
 
     private PutMessageResult attempt(MessageExtBrokerInner message) {

@@ -1,9 +1,8 @@
 package io.mqcontroller.agent.rocketmq.fencing;
 
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.spi.WritePermit;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -118,13 +117,6 @@ public final class WritesInProgress {
 
     /** Waits until no write is running that saw the permit before it was revoked; false when the time is over. */
     boolean awaitNone(long withinMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs);
-        while (running.get() > 0) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(100_000);
-        }
-        return true;
+        return Wait.despiteInterrupts(() -> running.get() <= 0, withinMs);
     }
 }

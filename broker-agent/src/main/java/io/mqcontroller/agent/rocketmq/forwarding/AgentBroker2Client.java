@@ -1,10 +1,8 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.netty.channel.Channel;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.net.Broker2Client;
@@ -22,13 +20,9 @@ public final class AgentBroker2Client extends Broker2Client {
     public AgentBroker2Client(BrokerController broker, BooleanSupplier expectsClients) {
         super(broker);
         this.broker = broker;
+        TaskQueue sender = new TaskQueue(JobKind.NOTIFY_CONSUMERS);
         notices = new ConsumerNotices(
-                expectsClients,
-                this::notifyIfChanged,
-                CompletableFuture.delayedExecutor(
-                        ConsumerNotices.QUIET_MS,
-                        TimeUnit.MILLISECONDS,
-                        Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-notices"))));
+                expectsClients, this::notifyIfChanged, task -> sender.offerAfter(ConsumerNotices.QUIET_MS, task));
     }
 
     /**

@@ -1,14 +1,14 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.admission.Availability;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
@@ -26,8 +26,6 @@ public final class ClientForwarding {
     /** A poll that RocketMQ is just processing escapes one sweep. */
     private static final List<Long> SWEEP_DELAYS_MS = List.of(0L, 50L, 250L, 1_000L);
 
-    private static final long CHECK_MS = 20;
-
     private static final long SLOW_SWITCH_MS = 500;
 
     /** Clients refresh their routes every 30 s, and send a heartbeat a second later. */
@@ -43,8 +41,7 @@ public final class ClientForwarding {
     private final RequestAdmission admission;
     private final ClientSessions sessions;
     private final ClientConnections connections;
-    private final ScheduledExecutorService sweeper =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-long-polls"));
+    private final TaskQueue sweeper = new TaskQueue(JobKind.MOVE_CLIENTS);
 
     private volatile long formerMasterUntilMs = Long.MIN_VALUE;
     private volatile long quietFromMs = Long.MIN_VALUE;
@@ -203,15 +200,12 @@ public final class ClientForwarding {
     /** To be called when this master begins its switch to slave. A stalled disk can delay the switch, and clients must not wait for it. */
     public void onDemotion() {
         beginSwitchover();
-        sweeper.schedule(
-                () -> {
-                    if (!hasPermit.getAsBoolean() && broker.followedMaster().isEmpty()) {
-                        sessions.copyAll();
-                        sweep();
-                    }
-                },
-                SLOW_SWITCH_MS,
-                TimeUnit.MILLISECONDS);
+        sweeper.offerAfter(SLOW_SWITCH_MS, () -> {
+            if (!hasPermit.getAsBoolean() && broker.followedMaster().isEmpty()) {
+                sessions.copyAll();
+                sweep();
+            }
+        });
     }
 
     /** To be called when this broker has another role or master. Does not wait. */
@@ -219,7 +213,7 @@ public final class ClientForwarding {
         if (isFormerMaster() && (stopping || broker.followedMaster().isPresent())) {
             sessions.copyAll();
         }
-        SWEEP_DELAYS_MS.forEach(delayMs -> sweeper.schedule(this::sweep, delayMs, TimeUnit.MILLISECONDS));
+        SWEEP_DELAYS_MS.forEach(delayMs -> sweeper.offerAfter(delayMs, this::sweep));
     }
 
     private void sweep() {
@@ -246,28 +240,27 @@ public final class ClientForwarding {
      *
      * @param expectsSends whether a silent producer may not know of the role change at the given time
      */
-    public void awaitQuiet(LongPredicate expectsSends) throws InterruptedException {
-        while (isFormerMaster()) {
-            if (nowMs.getAsLong() < quietFromMs || relay.hasPollsAtMaster()) {
-                Thread.sleep(CHECK_MS);
-            } else if (expectsSends.test(formerMasterUntilMs - relayMs)
-                    && broker.lookUpMaster().isPresent()) {
-                // Without a master, as when the whole group stops, waiting would help no producer.
-                quietFromMs = nowMs.getAsLong() + QUIET_MS;
-            } else {
-                return;
-            }
+    public void awaitQuiet(LongPredicate expectsSends) {
+        Wait.until(() -> !isFormerMaster() || haveClientsLeft(expectsSends), Wait.UNLIMITED);
+    }
+
+    private boolean haveClientsLeft(LongPredicate expectsSends) {
+        if (nowMs.getAsLong() < quietFromMs || relay.hasPollsAtMaster()) {
+            return false;
         }
+        // Without a master, as when the whole group stops, waiting would help no producer.
+        if (expectsSends.test(formerMasterUntilMs - relayMs)
+                && broker.lookUpMaster().isPresent()) {
+            quietFromMs = nowMs.getAsLong() + QUIET_MS;
+            return false;
+        }
+        return true;
     }
 
     /** Waits until nothing is forwarded any more, ends the forwarding, and responds to the last requests. */
-    public void awaitClientsGone() throws InterruptedException {
+    public void awaitClientsGone() {
         awaitQuiet(roleChangeMs -> false);
         relay.close();
-        for (long waitedMs = 0;
-                waitedMs < Relay.HOLD_MS && !(relay.isIdle() && admission.isIdle());
-                waitedMs += CHECK_MS) {
-            Thread.sleep(CHECK_MS);
-        }
+        Wait.until(() -> relay.isIdle() && admission.isIdle(), Relay.HOLD_MS);
     }
 }

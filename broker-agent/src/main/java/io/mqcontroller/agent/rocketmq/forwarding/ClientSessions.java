@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.jobs.JobKind;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -118,12 +118,10 @@ final class ClientSessions {
 
     /** Leaves the master's CPU to the sends while they are backed up: a millisecond for each. */
     private void restAfterCopy() {
-        CompletableFuture.delayedExecutor(
-                        Math.min(MAX_REST_MS, waitingSends.getAsInt()), TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> {
-                    copySlots.release();
-                    copyMore();
-                });
+        JobKind.CLIENT_TIMER.executeAfter(Math.min(MAX_REST_MS, waitingSends.getAsInt()), () -> {
+            copySlots.release();
+            copyMore();
+        });
     }
 
     private void remember(ChannelHandlerContext client, RemotingCommand request) {

@@ -1,13 +1,12 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.admission.AdmissionQueue;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -41,8 +40,7 @@ public record EarlyReplies(
     public static final List<Integer> CODES =
             List.of(RequestCode.SEND_REPLY_MESSAGE, RequestCode.SEND_REPLY_MESSAGE_V2);
 
-    private static final Executor NEXT_POLL =
-            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor NEXT_POLL = JobKind.CLIENT_TIMER.after(10);
 
     @Override
     public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand request)

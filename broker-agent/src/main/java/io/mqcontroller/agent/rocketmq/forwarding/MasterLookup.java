@@ -1,12 +1,10 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.tables.FollowedMaster;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +20,6 @@ final class MasterLookup {
     private final RoutedBroker broker;
     private final BooleanSupplier hasPermit;
     private final BooleanSupplier stopping;
-    private final Executor thread = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-master-lookup"));
 
     private Optional<String> known = Optional.empty();
     private CompletableFuture<Optional<String>> listed = CompletableFuture.completedFuture(Optional.empty());
@@ -58,10 +55,12 @@ final class MasterLookup {
         if ((doubted || known.isEmpty()) && listed.isDone() && Clock.msSince(lookedUpNanos) >= LOOKUP_PERIOD_MS) {
             doubted = false;
             lookedUpNanos = System.nanoTime();
-            listed = CompletableFuture.supplyAsync(broker::lookUpMaster, thread).exceptionally(failure -> {
-                LoggerFactory.getLogger("RocketmqBroker").warn("agent: the master could not be looked up", failure);
-                return Optional.empty();
-            });
+            listed = CompletableFuture.supplyAsync(broker::lookUpMaster, JobKind.LOOK_UP_MASTER)
+                    .exceptionally(failure -> {
+                        LoggerFactory.getLogger("RocketmqBroker")
+                                .warn("agent: the master could not be looked up", failure);
+                        return Optional.empty();
+                    });
         }
         return known;
     }

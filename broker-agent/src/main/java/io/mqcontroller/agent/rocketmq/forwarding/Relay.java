@@ -1,8 +1,9 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
 import io.mqcontroller.agent.core.admission.Deadlines;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.proto.log.LogLimiter;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
@@ -13,10 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -33,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
  * for a master, and is repeated until its deadline. Clients refresh their routes only every 30 s, and use up their own retries on the same
  * broker immediately.
  *
- * <p>The methods are for any thread. The queue belongs to the relay's own.
+ * <p>The methods are for any thread. The queue of requests belongs to the relay's {@link TaskQueue}.
  */
 @NullMarked
 final class Relay {
@@ -61,8 +59,7 @@ final class Relay {
     private final Supplier<Optional<LogTip>> log;
     private final RequestAdmission admission;
     private final LongSupplier nowMs;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-relay"));
+    private final TaskQueue steps = new TaskQueue(JobKind.FORWARD);
     private final AtomicLong arrivals = new AtomicLong();
     private final Semaphore slots = new Semaphore(MAX_WAITING);
 
@@ -112,7 +109,7 @@ final class Relay {
         Entry entry = new Entry(
                 arrivals.incrementAndGet(), arrivedMs, deadlineMs, kind, client, request, new CompletableFuture<>());
         entry.result().thenRun(slots::release);
-        thread.execute(() -> enqueue(entry));
+        steps.execute(() -> enqueue(entry));
         return entry.result();
     }
 
@@ -139,7 +136,7 @@ final class Relay {
         long timeoutMs = write.deadlineMs() - nowMs.getAsLong();
         CompletableFuture<RemotingCommand> pending = forwarder.forward(client, request, master, timeoutMs);
         if (timeoutMs > HOLD_MS) {
-            thread.schedule(() -> failOnceReplaced(pending, master), HOLD_MS, TimeUnit.MILLISECONDS);
+            steps.offerAfter(HOLD_MS, () -> failOnceReplaced(pending, master));
         }
         return pending.handle((response, failure) -> failure == null
                 ? onResponse(write, master, before, response)
@@ -155,7 +152,7 @@ final class Relay {
         if (masters.current().filter(next -> !next.equals(master)).isPresent()) {
             pending.completeExceptionally(new IOException(master + " was replaced"));
         } else {
-            thread.schedule(() -> failOnceReplaced(pending, master), REPLACEMENT_CHECK_MS, TimeUnit.MILLISECONDS);
+            steps.offerAfter(REPLACEMENT_CHECK_MS, () -> failOnceReplaced(pending, master));
         }
     }
 
@@ -208,7 +205,7 @@ final class Relay {
 
     /** Ends the polls that wait at a replaced master, which may hang. */
     void onRoleChange() {
-        thread.execute(() -> {
+        steps.execute(() -> {
             if (!inFlight.isEmpty()) {
                 masters.current().ifPresent(master -> endPollsIf(sentTo -> !sentTo.equals(master)));
             }
@@ -223,7 +220,7 @@ final class Relay {
     /** Ends all polls and waiting requests, and takes no new ones. */
     void close() {
         closed = true;
-        thread.execute(() -> endPollsIf(sentTo -> true));
+        steps.execute(() -> endPollsIf(sentTo -> true));
     }
 
     private void endPollsIf(Predicate<String> ends) {
@@ -257,7 +254,7 @@ final class Relay {
         }
         if (!queue.isEmpty()) {
             paused = true;
-            thread.schedule(this::drain, RETRY_MS, TimeUnit.MILLISECONDS);
+            steps.offerAfter(RETRY_MS, this::drain);
         }
     }
 
@@ -283,7 +280,7 @@ final class Relay {
                                 retry(entry);
                             }
                         },
-                        thread);
+                        steps);
     }
 
     private void onResponse(Entry entry, String master, RemotingCommand response) {
@@ -315,10 +312,9 @@ final class Relay {
         if (entry.result().isDone() || isOverdue(entry)) {
             giveUp(entry);
         } else {
-            thread.schedule(
-                    () -> enqueue(entry),
+            steps.offerAfter(
                     Math.min(RETRY_MS + ageMs(entry) / 10, entry.deadlineMs() - nowMs.getAsLong()),
-                    TimeUnit.MILLISECONDS);
+                    () -> enqueue(entry));
         }
     }
 

@@ -8,18 +8,17 @@ import io.mqcontroller.agent.core.admission.Deadlines;
 import io.mqcontroller.agent.core.admission.Deadlines.Deadline;
 import io.mqcontroller.agent.core.admission.Verdict;
 import io.mqcontroller.agent.core.health.SendOutcome;
+import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.rocketmq.fencing.CallsInFlight;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
 import io.mqcontroller.agent.rocketmq.health.SendCounter;
 import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.WakeUpBatch;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +58,7 @@ public final class RequestAdmission {
     private final Semaphore delaySlots = new Semaphore(MAX_DELAYED_REJECTIONS);
     private final int threadCount;
     private final ExecutorService threads;
-    private final Thread timer = BrokerAgent.daemons("mqagent-deadlines").newThread(AgentFailure.ifEnds(this::poll));
+    private final Thread timer = OwnThread.SEND_DEADLINES.newThread(AgentFailure.ifEnds(this::poll));
     private volatile long pollMs = IDLE_POLL_MS;
 
     /** One run of a request's task. */
@@ -79,7 +78,7 @@ public final class RequestAdmission {
         this.nowMs = nowMs;
         queue = new AdmissionQueue<>(settings.limits());
         threadCount = settings.limits().threads() + 1;
-        threads = Executors.newFixedThreadPool(threadCount, BrokerAgent.daemons("mqagent-send"));
+        threads = OwnThread.SEND.newPool(threadCount);
     }
 
     /** @param prepareThread runs once on each of the threads that append sends */

@@ -1,9 +1,9 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -16,22 +16,16 @@ public record RouteHandover(BooleanSupplier listedAsMaster, long timeoutMs) {
     /** As long as a send is held. A promotion on a busy machine can take over a second. */
     public static final long DEFAULT_TIMEOUT_MS = 2_500;
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
     /** Completes when this broker may change its registration, and at the timeout even if a name server hangs. */
     public CompletableFuture<Void> begin() {
         CompletableFuture<Void> done =
                 new CompletableFuture<Void>().completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS);
-        BrokerAgent.daemons("mqagent-route-handover")
-                .newThread(() -> poll(done))
-                .start();
+        Job poll = new Job(JobKind.HAND_OVER_ROUTE).repeatAfter(0, () -> {
+            if (!listedAsMaster.getAsBoolean()) {
+                done.complete(null);
+            }
+        });
+        done.thenRun(poll::end);
         return done;
-    }
-
-    private void poll(CompletableFuture<Void> done) {
-        while (!done.isDone() && listedAsMaster.getAsBoolean()) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        done.complete(null);
     }
 }

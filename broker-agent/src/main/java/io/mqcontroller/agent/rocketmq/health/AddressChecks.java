@@ -6,6 +6,7 @@ import io.mqcontroller.agent.core.health.CheckFailure;
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.proto.config.Addresses;
@@ -23,10 +24,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
@@ -56,13 +55,15 @@ final class AddressChecks {
             "the master is not registered there; compare namesrvAddr on all replicas";
 
     private final BrokerController broker;
+    private final Peers peers;
     private final ReplicationProbe probe;
     private final Set<String> withoutMaster = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> connectedAtMs = new ConcurrentHashMap<>();
     private final LogLimiter registrations = new LogLimiter(16, REGISTRATION_PERIOD_MS);
 
-    AddressChecks(BrokerController broker, ReplicationProbe probe) {
+    AddressChecks(BrokerController broker, Peers peers, ReplicationProbe probe) {
         this.broker = broker;
+        this.peers = peers;
         this.probe = probe;
     }
 
@@ -130,8 +131,10 @@ final class AddressChecks {
             }
             GetRouteInfoRequestHeader header = new GetRouteInfoRequestHeader();
             header.setTopic(broker.getBrokerConfig().getBrokerName());
-            RemotingCommand response =
-                    call(address, RemotingCommand.createRequestCommand(RequestCode.GET_ROUTEINFO_BY_TOPIC, header));
+            RemotingCommand response = await(peers.callNameServer(
+                    address,
+                    RemotingCommand.createRequestCommand(RequestCode.GET_ROUTEINFO_BY_TOPIC, header),
+                    TIMEOUT_MS));
             requireSuccessOr(ResponseCode.TOPIC_NOT_EXIST, response);
             TopicConfig topic = broker.getTopicConfigManager().selectTopicConfig(header.getTopic());
             TopicRouteData route = response.getCode() == ResponseCode.SUCCESS
@@ -190,14 +193,16 @@ final class AddressChecks {
         return configured.isEmpty() ? List.of(NO_NAME_SERVER) : configured;
     }
 
-    /** A synchronous call would close the connection at a timeout, and a name server would then drop this broker's routes. */
     private RemotingCommand call(String address, RemotingCommand request) throws IOException {
+        return await(peers.callNow(address, request, TIMEOUT_MS));
+    }
+
+    /** The report names the address itself. */
+    private static RemotingCommand await(CompletableFuture<RemotingCommand> call) throws IOException {
         try {
-            return client().invoke(address, request, 2L * TIMEOUT_MS).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException("no connection", e);
-        } catch (TimeoutException e) {
-            throw new IOException("no response within " + TIMEOUT_MS + " ms", e);
+            return Peers.await(call);
+        } catch (Peers.UnreachableException e) {
+            throw new IOException(e.why(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -9,10 +9,12 @@ import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.OverdueAges;
 import io.mqcontroller.agent.core.health.SendWindow;
 import io.mqcontroller.agent.core.health.SyncWaits;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
-import io.mqcontroller.agent.rocketmq.peers.FailureLog;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
@@ -22,22 +24,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.constant.PermName;
-import org.apache.rocketmq.logging.org.slf4j.Logger;
-import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.MessageStore;
 
 /** Keeps the {@link HealthReport} for the heartbeats up to date, and logs when a problem begins or ends. */
 public final class HealthMonitor {
-    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long SAMPLE_MS = 250;
     private static final int SAMPLES_PER_ROUND = 12;
-    private static final int SAMPLES_PER_SCAN = 4;
 
     private final BrokerController broker;
     private final SendCounter sends;
@@ -46,14 +41,12 @@ public final class HealthMonitor {
     private final DescriptorGuard descriptors;
     private final Supplier<BrokerAgent> agent;
     private final AddressChecks addresses;
-    private final FollowerLoop loop = new FollowerLoop("mqagent-health", "the health check", SAMPLE_MS);
-    private final Executor checks = Executors.newCachedThreadPool(BrokerAgent.daemons("mqagent-health-check"));
+    private final JobScope jobs = new JobScope();
+    private final Job sampling = jobs.add(JobKind.SAMPLE_HEALTH);
     private final SendWindow window = SendWindow.ofSends();
     private final SyncWaits syncs = new SyncWaits();
     private final RepeatedChecks<ReplicaView> replicas;
     private final RepeatedChecks<String> nameServers;
-    private final FailureLog scanFailures = new FailureLog("agent: the check of deliveries", LOG::info, LOG::warn);
-    private CompletableFuture<Void> scan = CompletableFuture.completedFuture(null);
     private Optional<HealthReport.Dropped> loggedDrop = Optional.empty();
     private long samples;
     private ClientCensus clients;
@@ -62,6 +55,7 @@ public final class HealthMonitor {
 
     public HealthMonitor(
             BrokerController broker,
+            Peers peers,
             SendCounter sends,
             Deliveries deliveries,
             Supplier<ClientCensus> census,
@@ -75,21 +69,27 @@ public final class HealthMonitor {
         this.descriptors = descriptors;
         clients = census.get();
         this.agent = agent;
-        addresses = new AddressChecks(broker, probe);
+        addresses = new AddressChecks(broker, peers, probe);
         replicas = new RepeatedChecks<>(
-                replica -> CompletableFuture.supplyAsync(() -> addresses.ofReplica(replica), checks));
-        nameServers = new RepeatedChecks<>(address ->
-                CompletableFuture.supplyAsync(() -> addresses.ofNameServer(address, this::hasState), checks));
+                replica -> CompletableFuture.supplyAsync(() -> addresses.ofReplica(replica), JobKind.CHECK_ADDRESS));
+        nameServers = new RepeatedChecks<>(address -> CompletableFuture.supplyAsync(
+                () -> addresses.ofNameServer(address, this::hasState), JobKind.CHECK_ADDRESS));
     }
 
     public void start() {
         descriptors.lowLimit().ifPresent(warning -> new BrokerLog().warn(warning, null));
         descriptors.count();
-        loop.start(this::sample, failure -> report = Optional.empty());
+        sampling.onFailure(failure -> report = Optional.empty()).repeatAfter(0, this::sample);
+        // A job of its own, because a slow disk must not delay the measurement of its syncs.
+        jobs.add(JobKind.SCAN_DELIVERIES).repeatAfter(0, () -> {
+            if (agent.get().status() != null) {
+                deliveries.scan(hasState(AgentState.MASTER), System.currentTimeMillis());
+            }
+        });
     }
 
     public void close() {
-        loop.end();
+        jobs.end();
     }
 
     public Optional<HealthReport> report() {
@@ -105,7 +105,7 @@ public final class HealthMonitor {
     public CompletableFuture<Void> withCheckOf(String successorAddress, CompletableFuture<Void> preparation) {
         CompletableFuture<Void> both = new CompletableFuture<>();
         both.whenComplete((done, failure) -> preparation.cancel(false));
-        checks.execute(() -> {
+        JobKind.CHECK_ADDRESS.execute(() -> {
             peers().stream()
                     .filter(peer -> peer.address().equals(successorAddress))
                     .findFirst()
@@ -129,7 +129,7 @@ public final class HealthMonitor {
     }
 
     private boolean hasState(AgentState state) {
-        return !loop.isEnded() && agent.get().status().state() == state;
+        return !sampling.isEnded() && agent.get().status().state() == state;
     }
 
     private List<ReplicaView> peers() {
@@ -139,10 +139,10 @@ public final class HealthMonitor {
                 .toList();
     }
 
-    private long sample() {
+    private void sample() {
         AgentStatus status = agent.get().status();
         if (status == null) {
-            return SAMPLE_MS;
+            return;
         }
         long nowMs = Clock.monotonicMs();
         int setEpoch = status.confirmed().epoch();
@@ -165,22 +165,17 @@ public final class HealthMonitor {
                 clients,
                 deliveries.sample(setEpoch, nowMs));
         report = Optional.of(now);
-        // On another thread, because a slow disk must not delay the measurement of its syncs.
-        if (samples % SAMPLES_PER_SCAN == 0 && scan.isDone()) {
-            scan = CompletableFuture.runAsync(this::scanDeliveries, checks);
-        }
         if (++samples % SAMPLES_PER_ROUND == 0) {
             replicas.beginRound();
             nameServers.beginRound();
             clients = census.get();
             descriptors.count();
             if (sends.takeOversized()) {
-                peers().forEach(peer ->
-                        checks.execute(() -> addresses.sizeLimitOf(peer).ifPresent(sends::onOtherLimit)));
+                peers().forEach(peer -> JobKind.CHECK_ADDRESS.execute(
+                        () -> addresses.sizeLimitOf(peer).ifPresent(sends::onOtherLimit)));
             }
         }
         logChanges(now);
-        return SAMPLE_MS;
     }
 
     private List<CheckFailure> ownFailures(AgentStatus status) {
@@ -196,18 +191,6 @@ public final class HealthMonitor {
         sends.onOwnLimit(broker.getMessageStoreConfig().getMaxMessageSize());
         window.observe(sends.total(), setEpoch, nowMs);
         return window.summary(sends.lastFailure());
-    }
-
-    private void scanDeliveries() {
-        try {
-            if (!loop.isEnded()) {
-                deliveries.scan(hasState(AgentState.MASTER), System.currentTimeMillis());
-            }
-            scanFailures.onSuccess();
-        } catch (RuntimeException | InternalError e) {
-            // A read of a mapped file that has been truncated throws InternalError.
-            scanFailures.onFailure(e, Clock.monotonicMs());
-        }
     }
 
     private void logChanges(HealthReport now) {

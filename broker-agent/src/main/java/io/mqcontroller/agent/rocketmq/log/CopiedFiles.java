@@ -16,7 +16,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class CopiedFiles {
-    public static final long PERIOD_MS = 2_000;
 
     private static final int MAX_AGES = 256;
 

@@ -1,14 +1,8 @@
 package io.mqcontroller.agent.rocketmq.log;
 
-import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.LogExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -18,16 +12,10 @@ import org.apache.rocketmq.store.config.StorePathConfigHelper;
 /** Keeps the {@link LogExtent} of a store up to date for heartbeats. */
 public final class LogExtentWatch {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long SCAN_PERIOD_MS = 2_000;
-
-    /** The pause after a scan of the queues is at least this many times as long as the scan. */
-    private static final int REST = 50;
 
     private final DefaultMessageStore store;
     private final Backlog backlog;
     private final boolean tailKept;
-    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
-            1, BrokerAgent.daemons("mqagent-backlog"), new ThreadPoolExecutor.DiscardPolicy());
     private volatile long backlogOffset;
     private long durableOffset;
 
@@ -42,26 +30,6 @@ public final class LogExtentWatch {
                 StorePathConfigHelper.getAbortFile(store.getMessageStoreConfig().getStorePathRootDir()));
         tailKept = !Files.exists(runningMarker)
                 || store.getMessageStoreConfig().getFlushDiskType() == FlushDiskType.SYNC_FLUSH;
-    }
-
-    /** Scans the queues for the backlog now, and again until {@link #close}. */
-    public void start() {
-        scanAfter(0);
-    }
-
-    public void close() {
-        thread.shutdownNow();
-    }
-
-    private void scanAndRepeat() {
-        long beganNanos = System.nanoTime();
-        scan(System.currentTimeMillis());
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        scanAfter(Math.max(SCAN_PERIOD_MS, REST * tookMs));
-    }
-
-    private void scanAfter(long delayMs) {
-        thread.schedule(AgentFailure.ifEnds(this::scanAndRepeat), delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Finds the backlog by this time of day. */

@@ -1,12 +1,8 @@
 package io.mqcontroller.agent.rocketmq.log;
 
-import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
-import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import java.nio.MappedByteBuffer;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
@@ -26,14 +22,12 @@ public final class LogPreloader implements AutoCloseable {
     static final int BULK_BYTES = 4 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long PERIOD_MS = 100;
 
     /** Linux shortens a request to the disk's read-ahead, and this is its default. */
     private static final int REQUEST_BYTES = 128 << 10;
 
     private final Supplier<MappedFile> lastFile;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-preload-log"));
+    private final Job job = new Job(JobKind.PRELOAD_LOG);
     private long lastEnd;
     private long loadedUntil;
 
@@ -43,8 +37,7 @@ public final class LogPreloader implements AutoCloseable {
     }
 
     public void start() {
-        timer.scheduleWithFixedDelay(
-                AgentFailure.logged(this::preload, new BrokerLog()), 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        job.repeatAfter(0, this::preload);
     }
 
     void preload() {
@@ -86,6 +79,6 @@ public final class LogPreloader implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdown();
+        job.end();
     }
 }

@@ -3,10 +3,8 @@ package io.mqcontroller.agent.rocketmq.log;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
-import io.mqcontroller.agent.rocketmq.peers.ReconnectPace;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.agent.runtime.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +18,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.StringTokenizer;
 import java.util.TreeMap;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -35,15 +32,14 @@ import org.apache.rocketmq.remoting.protocol.header.ViewMessageRequestHeader;
  * an agent's. Each call waits for the answer.
  */
 public final class ReplicaLog implements MasterLog {
-    private final RemotingClient client;
+    private final Peers peers;
     private final GroupIdentity group;
     private final String address;
     private final long timeoutMs;
-    private final ReconnectPace pace = new ReconnectPace(Clock::monotonicMs);
 
     /** @param address the replica's port for clients */
-    public ReplicaLog(RemotingClient client, GroupIdentity group, String address, long timeoutMs) {
-        this.client = client;
+    public ReplicaLog(Peers peers, GroupIdentity group, String address, long timeoutMs) {
+        this.peers = peers;
         this.group = group;
         this.address = address;
         this.timeoutMs = timeoutMs;
@@ -261,7 +257,7 @@ public final class ReplicaLog implements MasterLog {
     }
 
     private byte[] ask(RemotingCommand request) throws IOException, InterruptedException {
-        RemotingCommand answer = pace.attempt(() -> new Peer(client, address, timeoutMs).call(request));
+        RemotingCommand answer = Peers.await(peers.call(address, request, timeoutMs));
         if (answer.getCode() != ResponseCode.SUCCESS) {
             throw new RefusedException(
                     address + " answers " + answer.getCode() + " " + answer.getRemark(), answer.getCode());

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.logging;
 
+import io.mqcontroller.agent.jobs.Wait;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ public final class LoggedErrors {
     /** The last error of the first log that has one, or else where to look. */
     public String describe() throws InterruptedException {
         for (int check = 0; check < CHECKS; check++) {
-            Thread.sleep(CHECK_MS);
+            Wait.pause(CHECK_MS);
             for (Map.Entry<Path, Long> log : lengths.entrySet()) {
                 Optional<String> error = lastError(log.getKey(), log.getValue());
                 if (error.isPresent()) {

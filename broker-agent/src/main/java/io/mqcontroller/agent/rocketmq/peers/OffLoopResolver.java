@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
+import io.mqcontroller.agent.jobs.JobKind;
 import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.InetNameResolver;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Resolves host names for RocketMQ's client, each on a thread of its own. That client has one I/O thread, so a lookup there that times
+ * Resolves host names for RocketMQ's client, each on a thread of a lane. That client has one I/O thread, so a lookup there that times
  * out would stall the broker's calls to all other replicas and name servers.
  */
 @NullMarked
@@ -71,7 +72,7 @@ public final class OffLoopResolver extends AddressResolverGroup<InetSocketAddres
         if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
             look(host, result);
         } else {
-            SpareThreads.runHereIfNeeded("mqagent-lookup", () -> look(host, result));
+            JobKind.LOOK_UP_HOST.execute(() -> look(host, result));
         }
         return result;
     }

@@ -36,8 +36,15 @@ public final class Peers {
 
     /** Reports that no response arrived. The request may have been executed. */
     public static final class UnreachableException extends IOException {
+        private final String why;
+
         public UnreachableException(String address, String why) {
             super(address + " does not respond: " + why);
+            this.why = why;
+        }
+
+        public String why() {
+            return why;
         }
     }
 
@@ -104,7 +111,7 @@ public final class Peers {
                 result.complete(response);
                 return;
             }
-            UnreachableException cause = new UnreachableException(address, "the connection failed");
+            UnreachableException cause = new UnreachableException(address, "no connection");
             cause.initCause(failure);
             if (inTime) {
                 link.onFailedConnection(cause, sentMs, nowMs.getAsLong());

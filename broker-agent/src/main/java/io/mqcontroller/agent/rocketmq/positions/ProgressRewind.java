@@ -25,7 +25,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ProgressRewind {
-    static final long SAMPLE_PERIOD_MS = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     /** With this prefix, a rebuild by an earlier release sets the file aside too. */

@@ -1,16 +1,17 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
-import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.ConfigManager;
@@ -37,8 +38,6 @@ public final class ProgressSync {
 
     /** A failed disk must not hold up a role change or a stop. */
     private static final long MAX_WAIT_MS = 10_000;
-
-    private static final long POLL_NANOS = 500_000;
 
     private final DefaultMessageStore store;
     private final LongConsumer syncUpTo;
@@ -99,8 +98,7 @@ public final class ProgressSync {
         if (!ownSync.isDone()) {
             return false;
         }
-        ownSync = CompletableFuture.supplyAsync(
-                () -> syncUntil(end), task -> SpareThreads.runHereIfNeeded("mqagent-sync-log", task));
+        ownSync = CompletableFuture.supplyAsync(() -> syncUntil(end), JobKind.SYNC_LOG);
         try {
             return ownSync.get(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
@@ -115,12 +113,11 @@ public final class ProgressSync {
     private boolean syncUntil(long end) {
         LogRanges log = new LogRanges(store);
         // RocketMQ empties its write buffer every 200 ms.
-        while (log.end()
-                < Math.min(end, store.getCommitLog().getMappedFileQueue().getMaxWrotePosition())) {
-            if (store.isShutdown()) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        BooleanSupplier written = () -> log.end()
+                >= Math.min(end, store.getCommitLog().getMappedFileQueue().getMaxWrotePosition());
+        Wait.until(() -> written.getAsBoolean() || store.isShutdown(), Wait.UNLIMITED);
+        if (!written.getAsBoolean()) {
+            return false;
         }
         syncUpTo.accept(end);
         return syncInheritedLog();
@@ -138,26 +135,25 @@ public final class ProgressSync {
             return false;
         }
         MappedFileQueue log = store.getCommitLog().getMappedFileQueue();
-        long beganNanos = System.nanoTime();
         // This end includes the write buffer. A truncation may lower it.
         long end = log.getMaxWrotePosition();
-        while (log.getFlushedWhere() < Math.min(end, log.getMaxWrotePosition())) {
-            if (log.getFlushedWhere() == stuckAt
-                    || store.isShutdown()
-                    || Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-            if (Clock.msSince(beganNanos) >= MAX_WAIT_MS) {
-                stuckAt = log.getFlushedWhere();
-                LOG.warn(
-                        "agent: the commit log was not synced within {} ms, so offsets and timer progress are not saved; check its disk",
-                        MAX_WAIT_MS);
-                return false;
-            }
-            store.getCommitLog().getFlushManager().wakeUpFlush();
-            LockSupport.parkNanos(POLL_NANOS);
+        BooleanSupplier synced = () -> log.getFlushedWhere() >= Math.min(end, log.getMaxWrotePosition());
+        boolean decided = Wait.until(
+                () -> {
+                    if (synced.getAsBoolean() || log.getFlushedWhere() == stuckAt || store.isShutdown()) {
+                        return true;
+                    }
+                    store.getCommitLog().getFlushManager().wakeUpFlush();
+                    return false;
+                },
+                MAX_WAIT_MS);
+        if (!decided && !Thread.currentThread().isInterrupted()) {
+            stuckAt = log.getFlushedWhere();
+            LOG.warn(
+                    "agent: the commit log was not synced within {} ms, so offsets and timer progress are not saved; check its disk",
+                    MAX_WAIT_MS);
         }
-        return true;
+        return synced.getAsBoolean();
     }
 
     /** RocketMQ takes all that it finds at its start for synced, but a killed process leaves its last writes in memory. */

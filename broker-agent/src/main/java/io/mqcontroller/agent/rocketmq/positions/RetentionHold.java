@@ -30,8 +30,6 @@ final class RetentionHold {
     /** A message that cannot be delivered must not keep the log permanently. */
     static final long MAX_OVERDUE_MS = TimeUnit.DAYS.toMillis(3);
 
-    static final long UPDATE_PERIOD_MS = 1_000;
-
     private final DefaultMessageStore store;
     private final ScheduleMessageService delays;
     private final Supplier<Pending> timerNeeds;

@@ -1,19 +1,17 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
 import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
-import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Key;
 import io.mqcontroller.agent.rocketmq.positions.Progress.Kind;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
-import io.mqcontroller.agent.runtime.AgentFailure;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
@@ -92,15 +90,10 @@ public final class ServicePositions implements ReplicatedState {
     }
 
     /** To be called when the store has started, and before it has a role. */
-    public void start(SyncedCopies files, ScheduledExecutorService thread) {
-        repeat(thread, startRewind(files)::update, ProgressRewind.SAMPLE_PERIOD_MS);
+    public void start(SyncedCopies files, JobScope jobs) {
+        jobs.add(JobKind.SAMPLE_POSITIONS).repeat(startRewind(files)::update);
         updateHold();
-        repeat(thread, this::updateHold, RetentionHold.UPDATE_PERIOD_MS);
-    }
-
-    private static void repeat(ScheduledExecutorService thread, Runnable task, long periodMs) {
-        thread.scheduleWithFixedDelay(
-                AgentFailure.logged(task, new BrokerLog()), periodMs, periodMs, TimeUnit.MILLISECONDS);
+        jobs.add(JobKind.HOLD_FILES).repeat(this::updateHold);
     }
 
     void updateHold() {

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.positions;
 
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.ServiceInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.positions.TimerFiles.Entry;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -32,7 +32,6 @@ public final class TimerScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final long IDLE_MS = 100;
     private static final long NEEDED_FROM_PERIOD_MS = 250;
-    private static final long CLOCK_POLL_NANOS = 5_000_000;
     private static final int BATCH = 256;
 
     /** A new master delivers no timed message until it has scheduled its backlog. */
@@ -476,9 +475,9 @@ public final class TimerScheduler {
         }
 
         private void awaitClock() {
-            while (leading && !isStopped() && !delivery.followClock(TimerScheduler.this::asMaster)) {
-                LockSupport.parkNanos(CLOCK_POLL_NANOS);
-            }
+            Wait.despiteInterrupts(
+                    () -> !leading || isStopped() || delivery.followClock(TimerScheduler.this::asMaster),
+                    Wait.UNLIMITED);
         }
 
         private void rollMissed() throws Exception {

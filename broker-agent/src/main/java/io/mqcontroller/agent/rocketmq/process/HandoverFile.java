@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.process;
 
-import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.jobs.Wait;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class HandoverFile {
     private static final String NAME = "lock.handover";
-    private static final long CHECK_MS = 20;
 
     private final Path file;
     private final FileChannel channel;
@@ -64,14 +63,10 @@ public final class HandoverFile {
     }
 
     /** Returns when no stopping broker has the store open, or after the timeout. */
-    public static void awaitStore(Path store, long timeoutMs, Runnable beforeWaiting)
-            throws IOException, InterruptedException {
-        long beganNanos = System.nanoTime();
+    public static void awaitStore(Path store, long timeoutMs, Runnable beforeWaiting) throws IOException {
         if (isLocked(store)) {
             beforeWaiting.run();
-            while (isLocked(store) && Clock.msSince(beganNanos) < timeoutMs) {
-                Thread.sleep(CHECK_MS);
-            }
+            Wait.until(() -> !isLocked(store), timeoutMs);
         }
     }
 

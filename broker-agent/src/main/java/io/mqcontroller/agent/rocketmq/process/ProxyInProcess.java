@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.process;
 
+import io.mqcontroller.agent.jobs.Wait;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -63,7 +64,7 @@ public final class ProxyInProcess {
         if (!hasMaster(broker)) {
             System.out.println("mqbroker: the proxy starts when the name servers know a master of this cluster");
             do {
-                Thread.sleep(POLL_MS);
+                Wait.pause(POLL_MS);
             } while (!hasMaster(broker));
         }
     }

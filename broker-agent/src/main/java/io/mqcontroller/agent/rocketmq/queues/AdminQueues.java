@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.jobs.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ final class AdminQueues implements RebuildPlan.Source {
         // In this order: a queue that appears later has only messages behind this position.
         long asOf = store.getReputFromOffset();
         Set<QueueId> ids = wanted.get();
-        Thread.sleep(SETTLE_MS);
+        Wait.pause(SETTLE_MS);
         long confirmed = Math.max(asOf, store.getConfirmOffset());
         if (confirmed - statusOfMaster().undispatchedBytes() < asOf) {
             throw new IOException("the master's queues lag behind its commit log");

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,10 +25,9 @@ import org.jspecify.annotations.NullMarked;
 final class EntryComparison {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     /** Also keeps the comparison, which reads quiet queues, away from a failover. */
-    private static final long IDLE_MS = 5_000;
+    private static final long IDLE_MS = JobKind.COMPARE_ENTRIES.periodMs();
 
     private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final int REST_PER_WORK = 20;
 
     /** The pause between two passes is ten times a pass, within these bounds. */
     private static final long MIN_PAUSE_MS = 30_000;
@@ -43,8 +43,7 @@ final class EntryComparison {
     private final QueueMaintenance maintenance;
     private final Supplier<Optional<MasterQueues>> followed;
     private final Path file;
-    private final FollowerLoop loop =
-            new FollowerLoop("mqagent-compare-entries", "the comparison of queue entries", IDLE_MS);
+    private final Job job = new Job(JobKind.COMPARE_ENTRIES);
     private final Deque<Range> left = new ArrayDeque<>();
     private Optional<MasterQueues> lastMaster = Optional.empty();
 
@@ -77,12 +76,12 @@ final class EntryComparison {
         } catch (IOException e) {
             LOG.warn("agent: the comparison of queue entries starts from the beginning: {}", e.toString());
         }
-        loop.start(this::round, failure -> {});
+        job.start(this::round);
     }
 
     /** Ends a pause. */
     void wake() {
-        loop.wake();
+        job.wake();
     }
 
     /** What is left of the pass, while it can run. For any thread. */
@@ -92,7 +91,7 @@ final class EntryComparison {
 
     /** Nothing is written after the return. */
     synchronized void close() {
-        loop.end();
+        job.end();
     }
 
     private long round() throws Exception {
@@ -105,7 +104,7 @@ final class EntryComparison {
             beginPass();
         }
         long beganNanos = System.nanoTime();
-        while (!left.isEmpty() && !loop.isEnded() && System.nanoTime() - beganNanos < WORK_NANOS) {
+        while (!left.isEmpty() && !job.isEnded() && System.nanoTime() - beganNanos < WORK_NANOS) {
             Range range = left.getFirst();
             long next = comparePage(master.get(), range);
             if (!followed.get().equals(master)) {
@@ -114,11 +113,10 @@ final class EntryComparison {
             }
             continueAt(next);
         }
-        long restMs = REST_PER_WORK * Clock.msSince(beganNanos);
         if (left.isEmpty() || Clock.monotonicMs() - savedMs >= SAVE_PERIOD_MS) {
             save();
         }
-        return left.isEmpty() ? Math.max(restMs, endPass()) : restMs;
+        return left.isEmpty() ? endPass() : 0;
     }
 
     private void beginPass() {
@@ -169,7 +167,7 @@ final class EntryComparison {
     /** A position that is lost only repeats work. */
     private synchronized void save() {
         savedMs = Clock.monotonicMs();
-        if (loop.isEnded()) {
+        if (job.isEnded()) {
             return;
         }
         try {

@@ -1,13 +1,13 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.store.CommitLogDispatcher;
@@ -17,17 +17,16 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps the index of messages by key without a gap. After a crash the index lacks its end, of which RocketMQ
- * would index only what it dispatches again. The index accepts messages only in order, so a background thread continues from its
+ * would index only what it dispatches again. The index accepts messages only in order, so a job continues from its
  * end, and hands over to the dispatcher when it has caught up.
  */
 @NullMarked
 final class KeyIndexCatchUp implements CommitLogDispatcher {
     private static final long STEP_BYTES = 4 << 20;
-    private static final long RETRY_MS = 1_000;
 
     private final DefaultMessageStore store;
     private final StoreQueues queues;
-    private final FollowerLoop loop = new FollowerLoop("mqagent-key-index", "the indexing of keys", RETRY_MS);
+    private final Job job = new Job(JobKind.INDEX_KEYS);
     /** Keeps the store open during a step. The dispatcher never waits for it. */
     private final Object stepping = new Object();
 
@@ -83,22 +82,21 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
 
     void start() {
         if (behind) {
-            loop.start(this::step, failure -> {});
+            job.start(this::step);
         }
     }
 
     /** The next start continues. */
     void close() {
-        loop.end();
+        job.end();
         synchronized (stepping) {
             started = false;
         }
     }
 
     private long step() throws IOException {
-        long beganNanos = System.nanoTime();
         synchronized (stepping) {
-            if (loop.isEnded()) {
+            if (job.isEnded()) {
                 return 0;
             }
             next = Math.max(started ? next : firstUnindexed(), store.getMinPhyOffset());
@@ -113,15 +111,14 @@ final class KeyIndexCatchUp implements CommitLogDispatcher {
                 });
             }
         }
-        // Leaves half of the time to the broker's clients.
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+        return 0;
     }
 
     private synchronized long targetOrHandOver() {
         long target = Math.min(Math.max(skippedUntil, store.getReputFromOffset()), store.getMaxPhyOffset());
         if (next >= target) {
             behind = false;
-            loop.end();
+            job.end();
         }
         return target;
     }

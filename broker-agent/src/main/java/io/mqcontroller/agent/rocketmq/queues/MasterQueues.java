@@ -1,28 +1,44 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
-import io.mqcontroller.agent.rocketmq.peers.ReconnectPace;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.agent.runtime.Clock;
 import java.io.DataInput;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/** Requests the states and entries of a master's queues. Each call blocks. */
-record MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId, ReconnectPace pace)
-        implements RebuildPlan.Source {
+/** Requests the states and entries of a master's queues. Each call blocks. An object stands for one time of following that master. */
+final class MasterQueues implements RebuildPlan.Source {
+    private final QueueHost host;
+    private final String address;
+    private final GroupIdentity group;
+    private final long slaveId;
+
     MasterQueues(QueueHost host, String address, GroupIdentity group, long slaveId) {
-        this(host, address, group, slaveId, new ReconnectPace(Clock::monotonicMs));
+        this.host = host;
+        this.address = address;
+        this.group = group;
+        this.slaveId = slaveId;
+    }
+
+    QueueHost host() {
+        return host;
+    }
+
+    String address() {
+        return address;
+    }
+
+    long slaveId() {
+        return slaveId;
     }
 
     /** Empty: the master does not replicate its queues. */
     Optional<QueueProtocol.States> states(QueueProtocol.StatesRequest request) throws Exception {
         RemotingCommand response = call(AgentRequest.QUEUE_STATES, request::write);
-        return AgentRequestAuthorization.mayLackAgent(response.getCode())
+        return Peers.lacksSupport(response)
                 ? Optional.empty()
                 : Optional.of(QueueProtocol.States.read(bodyOf(response)));
     }
@@ -37,10 +53,10 @@ record MasterQueues(QueueHost host, String address, GroupIdentity group, long sl
     private RemotingCommand call(AgentRequest kind, QueueProtocol.Part body) throws Exception {
         RemotingCommand request = group.request(kind.code());
         request.setBody(QueueProtocol.encode(body));
-        return pace.attempt(() -> host.call(address, request));
+        return host.call(address, request);
     }
 
     private DataInput bodyOf(RemotingCommand response) throws IOException {
-        return QueueProtocol.decode(Peer.bodyOf(address, response));
+        return QueueProtocol.decode(Peers.bodyOf(address, response));
     }
 }

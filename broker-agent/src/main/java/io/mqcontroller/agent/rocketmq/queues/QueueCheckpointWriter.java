@@ -1,7 +1,8 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class QueueCheckpointWriter {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long PERIOD_MS = 10_000;
 
     private final DefaultMessageStore store;
     private final StoreQueues queues;
@@ -29,8 +29,7 @@ final class QueueCheckpointWriter {
     private final Path file;
     private final Map<QueueId, QueueState> states = new HashMap<>();
     private final Set<QueueId> changed = new HashSet<>();
-    private final FollowerLoop loop =
-            new FollowerLoop("mqagent-queue-checkpoint", "the checkpoint of queues", PERIOD_MS);
+    private final Job job = new Job(JobKind.CHECKPOINT_QUEUES);
     private final AtomicLong rebuilds = new AtomicLong();
     private volatile long coveredRebuilds;
     private long writtenAtWallMs;
@@ -59,14 +58,10 @@ final class QueueCheckpointWriter {
         syncedUntil = syncedAtStart;
         loadedAreSynced = syncedAtStart >= store.getMaxPhyOffset();
         update();
-        loop.startAfter(
-                PERIOD_MS,
-                () -> {
-                    update();
-                    syncLoaded(syncedAtStart);
-                    return PERIOD_MS;
-                },
-                failure -> {});
+        job.repeat(() -> {
+            update();
+            syncLoaded(syncedAtStart);
+        });
     }
 
     private void syncLoaded(long from) throws IOException {
@@ -115,7 +110,7 @@ final class QueueCheckpointWriter {
 
     /** To be called when the commit log no longer grows. */
     synchronized void close() {
-        loop.end();
+        job.end();
         writtenAtWallMs = 0;
         writeOrRemove(store.getMaxPhyOffset());
         running = false;

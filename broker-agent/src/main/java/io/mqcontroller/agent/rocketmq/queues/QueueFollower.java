@@ -1,6 +1,8 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.Wait;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
@@ -19,7 +20,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 final class QueueFollower {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final String NOT_COMPARED = "its queues have not been compared with the master's yet";
-    private static final long PERIOD_MS = 250;
+    private static final long PERIOD_MS = JobKind.COMPARE_QUEUES.periodMs();
     /** How often a master that does not serve its queues is asked again; it may have been upgraded. */
     private static final long UNSERVED_PERIOD_MS = 5_000;
 
@@ -27,7 +28,6 @@ final class QueueFollower {
     /** Below the time after which the master stops waiting for a silent slave. */
     private static final long MAX_RETRY_MS = TimeUnit.NANOSECONDS.toMillis(SlaveComparisons.SILENCE_NANOS) / 2;
 
-    private static final long POLL_NANOS = 1_000_000;
     private static final long NO_TARGET = -1;
     /** A scan of this much of the commit log is cheaper than reading a batch's states again with admin requests. */
     private static final long MAX_SCANNED_BYTES = 4 << 20;
@@ -42,7 +42,7 @@ final class QueueFollower {
     private final MasterDeletions deletions;
     private final RemovalGuard guard;
 
-    private final FollowerLoop loop;
+    private final Job job;
     private final AtomicLong requested = new AtomicLong(1);
     /** States for which the log has not been replicated yet; null: none. A slave that always lags still reaches them. */
     private Pending pending;
@@ -70,8 +70,7 @@ final class QueueFollower {
         scanner = new QueueScanner(store::getConsumeQueueTable);
         known = new KnownStates(queues::view);
         guard = new RemovalGuard(store, queues, master.host(), known, deletions);
-        loop = new FollowerLoop(
-                "mqagent-compare-queues", "the comparison of queues with " + master.address(), RETRY_MS);
+        job = new Job(JobKind.COMPARE_QUEUES, "with " + master.address());
     }
 
     Optional<String> problem() {
@@ -81,7 +80,7 @@ final class QueueFollower {
     /** Starts a comparison with the master's queues as they are now. The result tells whether it has finished. */
     BooleanSupplier compareNow() {
         long request = requested.incrementAndGet();
-        loop.wake();
+        job.wake();
         return () -> completed >= request;
     }
 
@@ -100,11 +99,11 @@ final class QueueFollower {
 
     /** No rebuild begins after this call. */
     void end() {
-        loop.end();
+        job.end();
     }
 
     void start() {
-        loop.start(this::round, this::onFailure);
+        job.onFailure(this::onFailure).start(this::round);
     }
 
     /** A master that does not respond changes nothing about what is known of the queues. */
@@ -140,9 +139,9 @@ final class QueueFollower {
         pending = null;
         Optional<AdminQueues.Status> status = problem.isEmpty() ? Optional.empty() : admin.status();
         if (status.isEmpty()) {
-            maintenance.finishRebuild(loop::isEnded);
+            maintenance.finishRebuild(job::isEnded);
             maintenance.checkpoints().updateIfRebuilt();
-            maintenance.adopt(List.of(), Long.MAX_VALUE, loop::isEnded);
+            maintenance.adopt(List.of(), Long.MAX_VALUE, job::isEnded);
             problem = "";
             completed = request;
             return UNSERVED_PERIOD_MS;
@@ -153,7 +152,7 @@ final class QueueFollower {
         if (store.getMaxPhyOffset() < catchUpTarget || !awaitDispatch(store.getConfirmOffset())) {
             return RETRY_MS;
         }
-        take(new Pending(admin.states(loop::isEnded), admin, request));
+        take(new Pending(admin.states(job::isEnded), admin, request));
         return comparePending();
     }
 
@@ -182,7 +181,7 @@ final class QueueFollower {
         }
         Pending now = pending;
         pending = null;
-        maintenance.finishRebuild(loop::isEnded);
+        maintenance.finishRebuild(job::isEnded);
         // The master waits for a new mark: to admit this slave to the SyncStateSet, or to confirm a deletion.
         boolean awaited = comparedMark != now.states().mark();
         // Only this scan finds a queue that came and went between two of the master's.
@@ -190,10 +189,10 @@ final class QueueFollower {
             scanner.scan(known::onOwnChange);
         }
         Optional<String> unrepaired = compareAndRepair(now);
-        if (loop.isEnded()) {
+        if (job.isEnded()) {
             return 0;
         }
-        maintenance.adopt(deletions.takeFollowed(now.states().asOf()), deletions.completeFrom(), loop::isEnded);
+        maintenance.adopt(deletions.takeFollowed(now.states().asOf()), deletions.completeFrom(), job::isEnded);
         if (unrepaired.isPresent()) {
             LOG.warn("agent: {}", unrepaired.get());
             problem = unrepaired.get();
@@ -220,14 +219,8 @@ final class QueueFollower {
     }
 
     private boolean awaitDispatch(long position) throws IOException {
-        long beganNanos = System.nanoTime();
-        while (!maintenance.dispatchUntil(position, loop::isEnded)) {
-            if (loop.isEnded() || System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(PERIOD_MS)) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return true;
+        return Wait.until(() -> job.isEnded() || maintenance.dispatchUntil(position, job::isEnded), PERIOD_MS)
+                && !job.isEnded();
     }
 
     /** Returns what still differs afterwards, and why. */
@@ -237,7 +230,7 @@ final class QueueFollower {
         guard.onCompared(different);
         Optional<String> unrepaired = Optional.empty();
         int toRebuild = batches.stream().mapToInt(Map::size).sum();
-        for (int i = 0; i < batches.size() && !loop.isEnded(); i++) {
+        for (int i = 0; i < batches.size() && !job.isEnded(); i++) {
             queuesToRebuild = toRebuild;
             Set<QueueId> batch = batches.get(i).keySet();
             Optional<String> left = rebuild(batch, i == 0 ? first : refreshed(first, batch));
@@ -257,11 +250,11 @@ final class QueueFollower {
         }
         QueueProtocol.States states;
         do {
-            states = byAdmin ? admin.states(() -> batch, loop::isEnded) : requestSameHistory();
+            states = byAdmin ? admin.states(() -> batch, job::isEnded) : requestSameHistory();
             learn(states);
         } while (!states.isComplete());
         while (!awaitDispatch(states.until())) {
-            if (byAdmin || loop.isEnded()) {
+            if (byAdmin || job.isEnded()) {
                 throw new IOException("its commit log lags behind the master's queues");
             }
             // The master would take a silent slave for one that does not compare queues.
@@ -291,7 +284,7 @@ final class QueueFollower {
         problem = cause.get() + "; it is being rebuilt";
         LOG.info("agent: {}; rebuilding {} queues", cause.get(), batch.size());
         String obstacle =
-                repair.rebuild(batch, with.source(), comparison, loop::isEnded).orElse("the rebuild did not fix it");
+                repair.rebuild(batch, with.source(), comparison, job::isEnded).orElse("the rebuild did not fix it");
         return firstDifference(batch, with).map(difference -> difference + "; " + obstacle);
     }
 

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.FileQueueStore;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.QuietQueue;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.common.MixAll;
@@ -36,8 +35,7 @@ final class StoreQueues {
     /** The topic of an entry that exists only until RocksDB has written it. */
     private static final QueueId MARKER = new QueueId("rmq_sys_mqagent_marker", 0);
 
-    private static final long POLL_NANOS = 200_000;
-    private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long WRITE_TIMEOUT_MS = 5_000;
 
     private final DefaultMessageStore store;
     private final QueueStorage storage;
@@ -504,12 +502,8 @@ final class StoreQueues {
     }
 
     private static void await(BooleanSupplier written) throws IOException {
-        long beganNanos = System.nanoTime();
-        while (!written.getAsBoolean()) {
-            if (System.nanoTime() - beganNanos > WRITE_TIMEOUT_NANOS) {
-                throw new IOException("RocksDB has not written the latest queue entries; check the disk");
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        if (!Wait.until(written::getAsBoolean, WRITE_TIMEOUT_MS)) {
+            throw new IOException("RocksDB has not written the latest queue entries; check the disk");
         }
     }
 }

@@ -4,6 +4,7 @@ import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
 import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
 import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
@@ -37,8 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -208,7 +207,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
                 } catch (IOException e) {
                     if (port.isOpen()) {
                         LOG.warn("agent: the replication port cannot accept a connection: {}", e.toString());
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+                        Wait.backOff(RETRY_MS);
                     }
                 }
             }

@@ -3,6 +3,8 @@ package io.mqcontroller.agent.rocketmq.replication;
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.comparison.ByteRange;
+import io.mqcontroller.agent.jobs.FailureLog;
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment.ImpossibleException;
 import io.mqcontroller.agent.rocketmq.log.LogAlignment.Plan;
@@ -10,9 +12,8 @@ import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.log.ReplicaLog.RefusedException;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
-import io.mqcontroller.agent.rocketmq.peers.FailureLog;
+import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
-import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
 import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import io.mqcontroller.agent.truncation.TailOrigin;
@@ -39,7 +40,7 @@ import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 
 /**
  * Makes a slave's log agree with its master's, each time before copying begins. RocketMQ's copying thread calls it, and
- * must stop immediately: a change of the role waits for that thread. So the master is asked from a thread of its own.
+ * must stop immediately: a change of the role waits for that thread. So the master is asked from another thread.
  */
 public final class SlaveLogPreparation {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
@@ -232,7 +233,7 @@ public final class SlaveLogPreparation {
         master = masterAddress;
         LogAlignment alignment = new LogAlignment(log, starts(epochs.getAllEntries()), masters.apply(masterAddress));
         planning = new FutureTask<>(alignment::plan);
-        SpareThreads.run("mqagent-align-log", planning);
+        JobKind.ALIGN_LOG.execute(planning);
     }
 
     /**
@@ -302,7 +303,7 @@ public final class SlaveLogPreparation {
     }
 
     private static FailureLog newOutageLog() {
-        return new FailureLog("agent: the alignment of the commit log", LOG::info, LOG::warn);
+        return new FailureLog("the alignment of the commit log", new BrokerLog());
     }
 
     private void complain(Throwable cause) {

@@ -1,13 +1,14 @@
 package io.mqcontroller.agent.rocketmq.resend;
 
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
-import io.mqcontroller.agent.runtime.AgentFailure;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.truncation.RebuildRequests;
@@ -15,15 +16,11 @@ import io.mqcontroller.agent.truncation.TruncationService;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Connects the {@link TruncationService} to a broker, and keeps the broker's {@link AckWatermark} current. */
-public final class LossTracking implements AutoCloseable {
-    private static final long WATERMARK_PERIOD_MS = 100;
+public final class LossTracking {
 
     private final BrokerController broker;
     private final ConfirmedHaService replication;
@@ -31,12 +28,10 @@ public final class LossTracking implements AutoCloseable {
     private final WritesInProgress writes;
     private final Supplier<Durability> settings;
     private final TruncationService truncations;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(BrokerAgent.daemons("mqagent-ack-watermark"));
-    private boolean failing;
 
     public LossTracking(
             BrokerController broker,
+            Peers peers,
             Supplier<String> ownAddress,
             ConfirmedHaService replication,
             StoreRoleSwitch roles,
@@ -49,7 +44,7 @@ public final class LossTracking implements AutoCloseable {
         this.writes = writes;
         this.settings = settings;
         ResendClient master = new ResendClient(
-                () -> broker.getBrokerOuterAPI().getRemotingClient(),
+                peers,
                 GroupIdentity.of(broker.getBrokerConfig()),
                 () -> roles.leading() != null
                         ? Optional.of(ownAddress.get())
@@ -69,35 +64,25 @@ public final class LossTracking implements AutoCloseable {
     }
 
     /** Needs a loaded store, and must precede the broker's first role. */
-    public void start() {
-        updateWatermark();
-        timer.scheduleWithFixedDelay(
-                AgentFailure.logged(this::updateWatermark, new BrokerLog()),
-                WATERMARK_PERIOD_MS,
-                WATERMARK_PERIOD_MS,
-                TimeUnit.MILLISECONDS);
+    public void start(JobScope jobs) {
+        try {
+            updateWatermark();
+        } catch (IOException | RuntimeException e) {
+            new BrokerLog().warn("cannot record which messages were acknowledged: " + e, null);
+        }
+        jobs.add(JobKind.RECORD_ACKNOWLEDGED).repeat(this::updateWatermark);
+        jobs.add(JobKind.REMOVE_SAVED_RANGES)
+                .repeat(() -> replication.savedRanges().removeExpired(Instant.now(), truncations::isDisposable));
         truncations.start();
     }
 
-    public void removeExpired() {
-        replication.savedRanges().removeExpired(Instant.now(), truncations::isDisposable);
-    }
-
-    private void updateWatermark() {
-        try {
-            replication
-                    .ackWatermark()
-                    .update(
-                            settings.get().allAck(),
-                            confirmedOffset(),
-                            broker.getMessageStore().getMaxPhyOffset());
-            failing = false;
-        } catch (IOException | RuntimeException e) {
-            if (!failing) {
-                new BrokerLog().warn("cannot record which messages were acknowledged: " + e, null);
-            }
-            failing = true;
-        }
+    private void updateWatermark() throws IOException {
+        replication
+                .ackWatermark()
+                .update(
+                        settings.get().allAck(),
+                        confirmedOffset(),
+                        broker.getMessageStore().getMaxPhyOffset());
     }
 
     private long confirmedOffset() {
@@ -110,11 +95,5 @@ public final class LossTracking implements AutoCloseable {
         return roles.alignedEpoch() > 0 && !settings.get().syncFlush()
                 ? broker.getMessageStore().getConfirmOffset()
                 : 0;
-    }
-
-    @Override
-    public void close() {
-        timer.shutdown();
-        truncations.close();
     }
 }

@@ -1,8 +1,7 @@
 package io.mqcontroller.agent.rocketmq.resend;
 
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.truncation.LogRecord;
 import io.mqcontroller.agent.truncation.ResendTarget;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
@@ -20,7 +18,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  *
  * @param master its address now, which may be this broker's; empty: none is known
  */
-public record ResendClient(Supplier<RemotingClient> client, GroupIdentity group, Supplier<Optional<String>> master)
+public record ResendClient(Peers peers, GroupIdentity group, Supplier<Optional<String>> master)
         implements ResendTarget {
     private static final long TIMEOUT_MS = 10_000;
 
@@ -41,11 +39,11 @@ public record ResendClient(Supplier<RemotingClient> client, GroupIdentity group,
         request.setBody(ResendProtocol.encode(batch));
         RemotingCommand response;
         try {
-            response = new Peer(client.get(), address, TIMEOUT_MS).call(request);
-        } catch (Peer.UnreachableException e) {
+            response = Peers.await(peers.callNow(address, request, TIMEOUT_MS));
+        } catch (Peers.UnreachableException e) {
             throw new IOException("the master " + e.getMessage() + "; resend again to continue", e);
         }
-        if (AgentRequestAuthorization.mayLackAgent(response.getCode())) {
+        if (Peers.lacksSupport(response)) {
             throw new IOException("the master " + address + " needs this release's agent and this broker's credentials;"
                     + " switch over to this replica and resend again: " + response.getRemark());
         } else if (response.getCode() != ResponseCode.SUCCESS) {

@@ -1,14 +1,12 @@
 package io.mqcontroller.agent.rocketmq.routes;
 
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +20,7 @@ final class NameServerCalls {
     private static final int MAX_QUEUED = 32;
 
     private final Object monitor;
-    private final Map<String, Executor> threads = new HashMap<>();
+    private final Map<String, TaskQueue> queues = new HashMap<>();
 
     /** @param monitor guards this object, and is released while a caller waits */
     NameServerCalls(Object monitor) {
@@ -39,13 +37,14 @@ final class NameServerCalls {
         List<Optional<T>> outcomes = new ArrayList<>();
         synchronized (monitor) {
             for (String address : addresses) {
-                threads.computeIfAbsent(address, unused -> newThread()).execute(() -> {
-                    Optional<T> outcome = call.apply(address);
-                    synchronized (monitor) {
-                        outcomes.add(outcome);
-                        monitor.notifyAll();
-                    }
-                });
+                queues.computeIfAbsent(address, unused -> new TaskQueue(JobKind.CALL_NAME_SERVER, MAX_QUEUED))
+                        .replaceOldestIfFull(() -> {
+                            Optional<T> outcome = call.apply(address);
+                            synchronized (monitor) {
+                                outcomes.add(outcome);
+                                monitor.notifyAll();
+                            }
+                        });
             }
             long leftNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
             while (outcomes.size() < addresses.size() && leftNanos > 0) {
@@ -58,16 +57,5 @@ final class NameServerCalls {
             }
             return outcomes.stream().flatMap(Optional::stream).toList();
         }
-    }
-
-    private static Executor newThread() {
-        return new ThreadPoolExecutor(
-                0,
-                1,
-                1,
-                TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(MAX_QUEUED),
-                BrokerAgent.daemons("mqagent-name-server"),
-                new ThreadPoolExecutor.DiscardOldestPolicy());
     }
 }

@@ -1,10 +1,9 @@
 package io.mqcontroller.agent.rocketmq.transactions;
 
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.runtime.Clock;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -105,9 +104,6 @@ public final class TransactionCheck extends TransactionalMessageCheckService {
     }
 
     private void await(BooleanSupplier condition) {
-        long beganNanos = System.nanoTime();
-        while (!condition.getAsBoolean() && isMaster() && Clock.msSince(beganNanos) < OUTCOMES_WITHIN_MS) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
+        Wait.until(() -> condition.getAsBoolean() || !isMaster(), OUTCOMES_WITHIN_MS);
     }
 }

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.rocketmq.warmup;
 
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import org.apache.rocketmq.broker.out.BrokerOuterAPI;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,9 +13,8 @@ import org.jspecify.annotations.NullMarked;
  * @param ownLog this broker's commit log, read through its port
  */
 @NullMarked
-public record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLog ownLog, boolean secured)
+public record PromotionWarmUp(BrokerOuterAPI client, Peers peers, String ownAddress, MasterLog ownLog, boolean secured)
         implements Runnable {
-    private static final long TIMEOUT_MS = 10_000;
 
     @Override
     public void run() {
@@ -28,7 +27,7 @@ public record PromotionWarmUp(BrokerOuterAPI client, String ownAddress, MasterLo
             RequestWarmUp.initializeClasses();
             ownLog.outline();
             if (secured) {
-                RequestWarmUp.run(new Peer(client.getRemotingClient(), ownAddress, TIMEOUT_MS));
+                RequestWarmUp.run(peers, ownAddress);
             }
         } catch (Exception e) {
             new BrokerLog().info("the warm-up ended early, so the first promotion may be slower: " + e);

@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.warmup;
 
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.jobs.Wait;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import java.io.IOException;
 import java.util.List;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -39,6 +40,7 @@ final class RequestWarmUp {
     private static final int REQUESTS = 600;
 
     private static final int BODY_BYTES = 1_024;
+    private static final long TIMEOUT_MS = 10_000;
 
     /** Leaves the CPU to the start of replication. */
     private static final long PAUSE_MS = 10;
@@ -51,12 +53,12 @@ final class RequestWarmUp {
         }
     }
 
-    static void run(Peer self) throws IOException, InterruptedException {
+    static void run(Peers peers, String ownAddress) throws IOException, InterruptedException {
         for (int i = 0; i < REQUESTS; i++) {
             RemotingCommand lookup = RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_EPOCH_CACHE, null);
             lookup.setBody(new byte[BODY_BYTES]);
-            self.fetch(lookup);
-            Thread.sleep(PAUSE_MS);
+            Peers.bodyOf(ownAddress, Peers.await(peers.call(ownAddress, lookup, TIMEOUT_MS)));
+            Wait.pause(PAUSE_MS);
         }
     }
 }

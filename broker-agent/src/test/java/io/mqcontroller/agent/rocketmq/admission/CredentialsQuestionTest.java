@@ -3,12 +3,11 @@ package io.mqcontroller.agent.rocketmq.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import io.netty.channel.ChannelHandlerContext;
-import java.lang.reflect.Proxy;
 import java.util.List;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -23,11 +22,7 @@ class CredentialsQuestionTest {
     }
 
     private static Answer ask(Replica replica) {
-        RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
-                CredentialsQuestionTest.class.getClassLoader(),
-                new Class<?>[] {RemotingClient.class},
-                (proxy, method, arguments) -> replica.respond(null, (RemotingCommand) arguments[1]));
-        return CredentialsQuestion.ask(client, GROUP, "replica");
+        return CredentialsQuestion.ask(FakePeers.of(request -> replica.respond(null, request)), GROUP, "replica");
     }
 
     private static NettyRequestProcessor agent(GroupIdentity group, User... users) {

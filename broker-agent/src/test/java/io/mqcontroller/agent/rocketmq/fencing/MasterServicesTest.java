@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.jobs.JobScope;
 import io.mqcontroller.agent.rocketmq.compat.TransactionThreads;
 import io.mqcontroller.agent.rocketmq.positions.BrokerScenario;
 import io.mqcontroller.agent.rocketmq.positions.ServicePositions;
@@ -12,9 +13,8 @@ import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.spi.WritePermit;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,9 +75,9 @@ class MasterServicesTest extends BrokerScenario {
         broker.changeScheduleServiceStatus(true);
         assertTrue(broker.getScheduleMessageService().isStarted());
 
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-        services.close(thread);
-        thread.shutdown();
+        JobScope jobs = new JobScope();
+        services.close(jobs);
+        jobs.end();
 
         assertFalse(broker.getScheduleMessageService().isStarted());
     }
@@ -95,9 +95,9 @@ class MasterServicesTest extends BrokerScenario {
     void aDemotionCancelsTheStartOfServices() throws Exception {
         services.start();
         services.stopAndAwaitWrites();
-        StoreReplica.within("no start is pending").until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().equals("mqagent-start-services")));
-        assertFalse(broker.isSpecialServiceRunning());
+        StoreReplica.within("the services stay stopped for longer than a start is deferred")
+                .during(Duration.ofSeconds(2))
+                .until(() -> !broker.isSpecialServiceRunning());
     }
 
     private void endTransaction(long queueOffset) {

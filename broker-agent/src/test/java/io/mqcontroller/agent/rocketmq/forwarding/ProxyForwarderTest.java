@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.jobs.OwnThread;
 import io.mqcontroller.agent.rocketmq.fencing.WriteAnswers;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
@@ -86,7 +86,7 @@ class ProxyForwarderTest {
                         return false;
                     }
                 },
-                Executors.newSingleThreadExecutor(BrokerAgent.daemons("requests")));
+                Executors.newSingleThreadExecutor(OwnThread.SEND::newThread));
         server.start();
     }
 

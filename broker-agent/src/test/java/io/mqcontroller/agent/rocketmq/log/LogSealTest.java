@@ -5,16 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.rocketmq.replication.StoreScenario;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,14 +49,12 @@ class LogSealTest extends StoreScenario {
 
     private ReplicaLog served(LogRanges log) {
         LogStateProcessor state = new LogStateProcessor(() -> true, log, () -> List.of(new EpochEntry(1, 0)));
-        RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {RemotingClient.class}, (proxy, method, arguments) -> {
-                    requests++;
-                    RemotingCommand request = (RemotingCommand) arguments[1];
-                    return request.getCode() == AgentRequest.LOG_STATE.code()
-                            ? state.processRequest(null, request)
-                            : new LogRangeProcessor(log).processRequest(null, request);
-                });
-        return new ReplicaLog(client, new GroupIdentity("c", "a"), "127.0.0.1:10911", 1_000);
+        Peers peers = FakePeers.of(request -> {
+            requests++;
+            return request.getCode() == AgentRequest.LOG_STATE.code()
+                    ? state.processRequest(null, request)
+                    : new LogRangeProcessor(log).processRequest(null, request);
+        });
+        return new ReplicaLog(peers, new GroupIdentity("c", "a"), "127.0.0.1:10911", 1_000);
     }
 }

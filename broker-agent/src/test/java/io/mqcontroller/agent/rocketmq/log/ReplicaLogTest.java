@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -101,11 +100,8 @@ class ReplicaLogTest {
     }
 
     private ReplicaLog logOfBrokerThatKnows(int code) {
-        RemotingClient client = (RemotingClient) Proxy.newProxyInstance(
-                ReplicaLogTest.class.getClassLoader(),
-                new Class<?>[] {RemotingClient.class},
-                (proxy, method, arguments) -> answer(code, (RemotingCommand) arguments[1]));
-        return new ReplicaLog(client, new GroupIdentity("c", "a"), "127.0.0.1:10911", 1_000);
+        return new ReplicaLog(
+                FakePeers.of(request -> answer(code, request)), new GroupIdentity("c", "a"), "127.0.0.1:10911", 1_000);
     }
 
     private RemotingCommand answer(int known, RemotingCommand request) {

@@ -1,19 +1,30 @@
-package io.mqcontroller.agent.rocketmq.peers;
+package io.mqcontroller.agent.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mqcontroller.agent.spi.AgentListener;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class FailureLogTest {
     private final List<String> lines = new ArrayList<>();
-    private final FailureLog failures =
-            new FailureLog("the copy", line -> lines.add("INFO " + line), line -> lines.add("WARN " + line));
+    private final FailureLog failures = new FailureLog("the copy", new AgentListener() {
+        @Override
+        public void info(String line) {
+            lines.add("INFO " + line);
+        }
+
+        @Override
+        public void warn(String line, @Nullable Throwable cause) {
+            lines.add("WARN " + line);
+        }
+    });
 
     @Test
     void theFailuresOfARoleChangeAreNoWarning() {

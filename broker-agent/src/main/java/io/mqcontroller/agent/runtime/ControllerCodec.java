@@ -160,7 +160,6 @@ public final class ControllerCodec {
                 .setLeaseRemainingMs(heartbeat.status().leaseRemainingMs())
                 .setFencings(heartbeat.status().fencings())
                 .setZone(zone);
-        status.getClockBuilder().setWallMs(System.currentTimeMillis()).setMonotonicMs(Clock.monotonicMs());
         heartbeat.status().slaves().forEach(slave -> status.addSlaves(status(slave)));
         replica.logComparison().ifPresent(comparison -> status.setLogComparison(message(comparison)));
         replica.durability()
@@ -329,6 +328,16 @@ public final class ControllerCodec {
                         .limit(MAX_WARNINGS)
                         .map(ControllerCodec::truncated)
                         .toList());
+    }
+
+    static ClientFrame withClocks(ClientFrame heartbeat, long wallMs, long monotonicMs) {
+        ClientFrame.Builder frame = heartbeat.toBuilder();
+        frame.getHeartbeatBuilder()
+                .getStatusBuilder()
+                .getClockBuilder()
+                .setWallMs(wallMs)
+                .setMonotonicMs(monotonicMs);
+        return frame.build();
     }
 
     static ClientFrame withTruncations(ClientFrame heartbeat, TruncationReport report) {

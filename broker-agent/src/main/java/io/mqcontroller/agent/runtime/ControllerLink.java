@@ -63,6 +63,10 @@ final class ControllerLink implements AutoCloseable {
 
     void ask(AgentAction.Ask action) {
         ClientFrame frame = codec.frame(action.request(), action.content());
+        if (frame.hasHeartbeat()) {
+            // Here and not in the codec, which the simulation runs in virtual time.
+            frame = ControllerCodec.withClocks(frame, System.currentTimeMillis(), Clock.monotonicMs());
+        }
         if (frame.hasHeartbeat() && truncations.isPresent()) {
             frame = ControllerCodec.withTruncations(frame, truncations.get().report());
         }

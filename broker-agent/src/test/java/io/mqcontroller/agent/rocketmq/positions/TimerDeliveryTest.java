@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
@@ -36,7 +37,7 @@ class TimerDeliveryTest extends BrokerScenario {
     private static final long RIGHT_MS = 24 * HOUR_MS;
 
     private final List<String> drops = new CopyOnWriteArrayList<>();
-    private volatile long offsetMs = RIGHT_MS;
+    private final AtomicLong offsetMs = new AtomicLong(RIGHT_MS);
     private TimerMessageStore timer;
     private TimerScheduler scheduler;
 
@@ -63,10 +64,10 @@ class TimerDeliveryTest extends BrokerScenario {
 
     @Test
     void aSlavesClockThatWasAheadDeliversNothingEarly() {
-        offsetMs += 8 * HOUR_MS;
+        offsetMs.addAndGet(8 * HOUR_MS);
         send("pending", HOUR_MS / 2 - 8 * HOUR_MS, Map.of());
         follow(1, timer.getCurrReadTimeMs());
-        offsetMs = RIGHT_MS;
+        offsetMs.set(RIGHT_MS);
 
         scheduler.lead();
 
@@ -78,14 +79,14 @@ class TimerDeliveryTest extends BrokerScenario {
         scheduler.lead();
         send("by the wrong clock", HOUR_MS / 2, Map.of());
         awaitScheduled();
-        offsetMs += HOUR_MS;
+        offsetMs.addAndGet(HOUR_MS);
         assertDelivered("by the wrong clock");
 
-        offsetMs = RIGHT_MS;
+        offsetMs.set(RIGHT_MS);
         send("after the correction", HOUR_MS / 2, Map.of());
         assertDelivered("by the wrong clock");
 
-        offsetMs += HOUR_MS;
+        offsetMs.addAndGet(HOUR_MS);
         assertDelivered("by the wrong clock", "after the correction");
     }
 
@@ -99,7 +100,7 @@ class TimerDeliveryTest extends BrokerScenario {
         send("new", HOUR_MS / 2, Map.of());
         assertDelivered();
 
-        offsetMs += HOUR_MS;
+        offsetMs.addAndGet(HOUR_MS);
         assertDelivered("new");
     }
 
@@ -137,7 +138,7 @@ class TimerDeliveryTest extends BrokerScenario {
 
     @Test
     void aDelayThatAFastClockHasDatedEndsOnTime() {
-        offsetMs += HOUR_MS;
+        offsetMs.addAndGet(HOUR_MS);
         scheduler.lead();
         assertDelivered();
         stopDequeue(true);
@@ -145,21 +146,21 @@ class TimerDeliveryTest extends BrokerScenario {
         sendByWrongClock("absolute", Map.of());
         awaitScheduled();
 
-        offsetMs = RIGHT_MS;
+        offsetMs.set(RIGHT_MS);
         within("the timer has moved back").until(() -> timer.getCurrReadTimeMs() <= now());
         stopDequeue(false);
         within("its delay has passed").until(() -> delivered().contains("relative"));
         assertDelivered("relative");
 
-        offsetMs += 2 * HOUR_MS;
+        offsetMs.addAndGet(2 * HOUR_MS);
         assertDelivered("relative", "absolute");
     }
 
     @Test
     void aSuccessorDeliversWhatAFastClockHasDated() {
-        offsetMs += HOUR_MS;
+        offsetMs.addAndGet(HOUR_MS);
         long storedMs = now();
-        offsetMs = RIGHT_MS;
+        offsetMs.set(RIGHT_MS);
         put("relative", storedMs + 2_000, Map.of("TIMER_DELAY_MS", "2000"), storedMs);
         follow(1, timer.getCurrReadTimeMs());
 
@@ -183,7 +184,7 @@ class TimerDeliveryTest extends BrokerScenario {
 
         scheduler.lead();
 
-        offsetMs += 10_000;
+        offsetMs.addAndGet(10_000);
         assertDelivered(large, large);
     }
 
@@ -211,7 +212,7 @@ class TimerDeliveryTest extends BrokerScenario {
         awaitDispatch();
         assertEquals(1, store.getCommitLog().deleteExpiredFile(0, 0, 0, true, 1));
 
-        offsetMs += HOUR_MS;
+        offsetMs.addAndGet(HOUR_MS);
 
         assertDelivered();
         assertEquals(List.of("the file of the timed message at offset 0 was deleted"), drops);
@@ -229,7 +230,7 @@ class TimerDeliveryTest extends BrokerScenario {
     }
 
     private long now() {
-        return System.currentTimeMillis() + offsetMs;
+        return System.currentTimeMillis() + offsetMs.get();
     }
 
     private void send(String body, long delayMs, Map<String, String> properties) {

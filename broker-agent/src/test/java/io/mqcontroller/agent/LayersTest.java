@@ -110,7 +110,7 @@ class LayersTest {
                         ".comparison",
                         ".log",
                         ".tables",
-                        ".admission",
+                        ".authentication",
                         ".state",
                         ".peers",
                         ".config",

@@ -16,7 +16,7 @@ final class Straggling {
     private long graceMs;
     private long measuredSinceMs = SharedState.NEVER;
     private int evictions;
-    private long readmissionMs = SharedState.NEVER;
+    private long rejoinMs = SharedState.NEVER;
 
     Straggling(long limitMs) {
         this.limitMs = limitMs;
@@ -59,16 +59,16 @@ final class Straggling {
     /** A repeated request for the same eviction counts once. */
     void onEvicted(long nowMs) {
         if (!backsOff(nowMs)) {
-            evictions = nowMs - FORGIVEN_AFTER_MS > readmissionMs ? 1 : evictions + 1;
+            evictions = nowMs - FORGIVEN_AFTER_MS > rejoinMs ? 1 : evictions + 1;
             beginBackoff(nowMs);
         }
     }
 
     private void beginBackoff(long nowMs) {
-        readmissionMs = nowMs + SwitchFailures.delayMs(evictions, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
+        rejoinMs = nowMs + SwitchFailures.delayMs(evictions, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
     }
 
     boolean backsOff(long nowMs) {
-        return nowMs < readmissionMs;
+        return nowMs < rejoinMs;
     }
 }

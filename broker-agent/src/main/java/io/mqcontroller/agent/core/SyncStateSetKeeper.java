@@ -289,7 +289,7 @@ final class SyncStateSetKeeper implements AgentTask {
                     .filter(id -> evictions.watch(id).keepsUp(shared.nowMs))
                     .forEach(ready::add);
             ready.removeIf(id -> confirmed.members().contains(id) || evictions.backsOff(id));
-            if (!ready.isEmpty() && mayAdmit()) {
+            if (!ready.isEmpty() && mayAddMembers()) {
                 joining = new Joining(ready, -1);
             }
             return;
@@ -313,7 +313,7 @@ final class SyncStateSetKeeper implements AgentTask {
         }
     }
 
-    private boolean mayAdmit() {
+    private boolean mayAddMembers() {
         return shared.nowMs >= joinDueMs && search.isWithLeader() && shared.nowMs >= promises.untilMs();
     }
 

@@ -99,7 +99,7 @@ final class AgentAssembly {
     private final BrokerController broker;
     private final Supplier<String> ownAddress;
     private final ControllerAccess login;
-    private final BrokerAdmission admission;
+    private final BrokerAuthentication authentication;
     private final AgentConfig config;
     private final WritePermit permit = new WritePermit(this::revokedEpoch);
     private final WritesInProgress writes = new WritesInProgress(permit);
@@ -152,7 +152,7 @@ final class AgentAssembly {
         this.broker = broker;
         this.ownAddress = ownAddress;
         login = launch.login();
-        admission = launch.admission();
+        authentication = launch.authentication();
         BrokerConfig names = broker.getBrokerConfig();
         DefaultMessageStore store = StoreInternals.innermost(broker.getMessageStore());
         StoreLockStandIn.addTo(store, lock);
@@ -181,7 +181,7 @@ final class AgentAssembly {
                 .map(AgentStatus::confirmed)
                 .map(set -> set.members().size())
                 .orElse(0));
-        replication.admitBy(admission.replicationPort(peers));
+        replication.authenticateBy(authentication.replicationPort(peers));
         StoreSetup.apply(store, replication, new BrokerQueueHost(peers, tables));
         consumers = new ConsumerRewind(broker, System::nanoTime);
         replication.replicateWith(new ReplicatedStates(kind -> stateOf(kind, store)));
@@ -219,7 +219,7 @@ final class AgentAssembly {
                 deliveries,
                 ports.connections()::census,
                 ports.connections().descriptors(),
-                admission.replicationProbe(),
+                authentication.replicationProbe(),
                 this::agent);
         extent = new LogExtentWatch(store, Backlog.Progress.of(broker, positions::heldFrom));
         Supplier<Durability> durability = () -> settings.durability(config);
@@ -244,7 +244,7 @@ final class AgentAssembly {
                 certificates);
         agent = new BrokerAgent(config, replica, permit, names::getControllerAddr, login, new BrokerLog());
         agent.serveTruncations(losses.truncations());
-        admission.learnReplicasFrom(agent::replicas);
+        authentication.learnReplicasFrom(agent::replicas);
         replication.learnMasterEndFrom(tables::masterLogEnd);
         replication.reportTo(launch.work(), store);
         positions.reportTo(launch.work());
@@ -373,7 +373,7 @@ final class AgentAssembly {
     }
 
     RequestPipeline requestPipeline(RequestPipeline stock) {
-        RequestPipeline guarded = admission.pipeline(stock).pipe(ports.connections());
+        RequestPipeline guarded = authentication.pipeline(stock).pipe(ports.connections());
         return config.masterService().isPresent()
                 ? guarded.pipe(new PinnedConnections(permit::mayAppend, forwarding::remainingMs))
                 : guarded;
@@ -396,7 +396,7 @@ final class AgentAssembly {
                         new SentBackHook(writes),
                         new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
                         new MinimumHook(writes, replication::commitRule),
-                        admission.bornHosts(),
+                        authentication.bornHosts(),
                         new JoinHook(store, broker.getBrokerConfig())));
     }
 
@@ -413,7 +413,7 @@ final class AgentAssembly {
                 .getCommitLog()
                 .getPutMessageThreadLocal()
                 .get());
-        routing.serveAgentRequests(agent, damageReports, admission.credentialsQuestion());
+        routing.serveAgentRequests(agent, damageReports, authentication.credentialsQuestion());
     }
 
     ReplicasManager replicasManager() {

@@ -79,7 +79,7 @@ final class BrokerLauncher {
         compatibility.require(featuresOf(settings.store()));
         settings.notices().forEach(BrokerLauncher::say);
         ControllerAccess login = BrokerLogin.of(settings.client(), settings.auth());
-        BrokerAdmission admission = new BrokerAdmission(settings);
+        BrokerAuthentication authentication = new BrokerAuthentication(settings);
         AgentConfig agent = AgentConfig.withoutHost(settings.properties());
         agent.masterService().ifPresent(service -> requirePod());
         StoreFiles files = StoreFiles.of(settings.properties());
@@ -112,7 +112,7 @@ final class BrokerLauncher {
             WorkMonitor work = monitorWork(settings, agent, login, started::get);
             // Before the store is read, which can take longer than a liveness probe waits.
             probes.open(HandoverFile.existsIn(files.root()));
-            launch = new Launch(settings, login, admission, lock, store.prepare(), probes::close, work);
+            launch = new Launch(settings, login, authentication, lock, store.prepare(), probes::close, work);
         } catch (IOException | UncheckedIOException e) {
             throw StartFailure.of("the store " + files.root() + " cannot be checked or repaired", e);
         }

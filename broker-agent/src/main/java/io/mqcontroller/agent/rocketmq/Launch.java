@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 record Launch(
         BrokerSettings settings,
         ControllerAccess login,
-        BrokerAdmission admission,
+        BrokerAuthentication authentication,
         BrokerStoreLock lock,
         Optional<Path> setAside,
         Runnable closeProbes,

@@ -2,7 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.TaskQueue;
-import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion;
 import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
 import io.mqcontroller.agent.rocketmq.compat.ClientInternals;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;

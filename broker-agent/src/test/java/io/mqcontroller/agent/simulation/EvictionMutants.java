@@ -145,6 +145,6 @@ final class EvictionMutants {
     }
 
     private static void forgetBackoff(Object slave) {
-        Reflection.setField(slave, "readmissionMs", Long.MIN_VALUE);
+        Reflection.setField(slave, "rejoinMs", Long.MIN_VALUE);
     }
 }

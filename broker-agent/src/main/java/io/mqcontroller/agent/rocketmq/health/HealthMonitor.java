@@ -12,7 +12,7 @@ import io.mqcontroller.agent.core.health.SyncWaits;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.JobScope;
-import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.logging.BrokerLog;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.BrokerAgent;

@@ -1,7 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.health.Work;
-import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
+import io.mqcontroller.agent.rocketmq.authentication.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;

@@ -5,10 +5,10 @@ import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.Unfitness;
 import io.mqcontroller.agent.core.health.Work;
 import io.mqcontroller.agent.jobs.Wait;
-import io.mqcontroller.agent.rocketmq.admission.PendingConnections;
-import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
-import io.mqcontroller.agent.rocketmq.admission.SlaveAuthentication;
-import io.mqcontroller.agent.rocketmq.admission.SlaveHandshake;
+import io.mqcontroller.agent.rocketmq.authentication.PendingConnections;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
+import io.mqcontroller.agent.rocketmq.authentication.SlaveAuthentication;
+import io.mqcontroller.agent.rocketmq.authentication.SlaveHandshake;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherStop;
 import io.mqcontroller.agent.rocketmq.compat.Feature;
@@ -75,8 +75,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private final BooleanSupplier inSyncStateSet;
     private final TopicGuard topics;
     private final PendingConnections pending = new PendingConnections(this::serve);
-    private volatile ReplicationAdmission admission = ReplicationAdmission.open();
-    private volatile SlaveAuthentication authentication = admission.asSlave();
+    private volatile ReplicaAuthenticator authenticator = ReplicaAuthenticator.open();
+    private volatile SlaveAuthentication authentication = authenticator.asSlave();
     private final PendingWrites writes =
             new PendingWrites(this::commitRule, this::confirmedOffsets, () -> getDefaultMessageStore()
                     .getMessageStoreConfig()
@@ -138,8 +138,8 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     }
 
     /** Sets whom the replication port serves, and how this broker authenticates as a slave. To be called before it has a role. */
-    public void admitBy(ReplicationAdmission rules) {
-        admission = rules;
+    public void authenticateBy(ReplicaAuthenticator rules) {
+        authenticator = rules;
         authentication = rules.asSlave();
     }
 
@@ -173,7 +173,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         return residue;
     }
 
-    /** Sends each new connection through admission. RocketMQ's own loop would log every probe of another replica. */
+    /** Sends each new connection through authentication. RocketMQ's own loop would log every probe of another replica. */
     private final class Acceptor extends AcceptSocketService {
         private static final long RETRY_MS = 100;
 
@@ -203,7 +203,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         public void run() {
             while (port.isOpen()) {
                 try {
-                    pending.add(port.accept(), admission);
+                    pending.add(port.accept(), authenticator);
                 } catch (IOException e) {
                     if (port.isOpen()) {
                         LOG.warn("agent: the replication port cannot accept a connection: {}", e.toString());
@@ -215,12 +215,12 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
 
         @Override
         protected HAConnection createConnection(SocketChannel channel) {
-            throw new UnsupportedOperationException("only admission creates connections");
+            throw new UnsupportedOperationException("only the authenticator creates connections");
         }
     }
 
     private void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException {
-        HAConnection connection = new AdmittedConnection(this, channel, epochs, handshake, progressed);
+        HAConnection connection = new AuthenticatedConnection(this, channel, epochs, handshake, progressed);
 
         if (Feature.JOINED_FRAMES.isAvailable()) {
             FrameJoiner.addTo(connection);
@@ -244,7 +244,7 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     /** Disconnects the replicas that the controllers no longer know. */
     public void disconnectRemovedSlaves() {
         for (HAConnection connection : connectionList) {
-            if (admission.isRemoved(((AutoSwitchHAConnection) connection).getSlaveId())) {
+            if (authenticator.isRemoved(((AutoSwitchHAConnection) connection).getSlaveId())) {
                 connection.close();
             }
         }

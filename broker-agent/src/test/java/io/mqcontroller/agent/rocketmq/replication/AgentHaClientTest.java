@@ -3,7 +3,7 @@ package io.mqcontroller.agent.rocketmq.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.compat.StoreWithoutFiles;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -74,7 +74,7 @@ class AgentHaClientTest {
                     null,
                     () -> true,
                     null,
-                    ReplicationAdmission.open().asSlave());
+                    ReplicaAuthenticator.open().asSlave());
             this.attempts = attempts;
         }
 

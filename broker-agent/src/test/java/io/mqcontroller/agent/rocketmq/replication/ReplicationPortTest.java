@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.rocketmq.admission.BrokerCredentials;
-import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
-import io.mqcontroller.agent.rocketmq.admission.KnownReplicas;
-import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
+import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ class ReplicationPortTest extends StoreScenario {
 
     private void configure(StoreReplica replica, String credentials) {
         replica.replication()
-                .admitBy(new ReplicationAdmission(
+                .authenticateBy(new ReplicaAuthenticator(
                         BrokerCredentials.parse(credentials),
                         new GroupIdentity("c", "a"),
                         new KnownReplicas(() -> known),
@@ -130,7 +130,7 @@ class ReplicationPortTest extends StoreScenario {
     }
 
     @Test
-    void onlyAnAdmittedConnectionAcknowledgesAndOnlyForItsOwnReplica() throws Exception {
+    void onlyAnAuthenticatedConnectionAcknowledgesAndOnlyForItsOwnReplica() throws Exception {
         StoreReplica master = replica(1, SECRET);
         master.lead(1, Set.of(1L));
         master.write("message", 10);

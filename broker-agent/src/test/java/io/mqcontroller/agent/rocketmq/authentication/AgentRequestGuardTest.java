@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

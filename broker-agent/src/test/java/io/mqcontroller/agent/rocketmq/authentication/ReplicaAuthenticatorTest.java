@@ -1,11 +1,11 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;
 import java.io.IOException;
@@ -26,27 +26,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReplicationAdmissionTest {
+class ReplicaAuthenticatorTest {
     private static final GroupIdentity GROUP = new GroupIdentity("c", "a");
     private static final User OLD = new User("inner", "old");
     private static final User NEW = new User("inner", "new");
     private static final String HERE = "127.0.0.1:10911";
-    private static final String ADMITTED = "admitted";
+    private static final String ADMITTED = "accepted";
     private static final int TIMEOUT_MS = 30_000;
 
-    private final Queue<SlaveHandshake> admitted = new ConcurrentLinkedQueue<>();
+    private final Queue<SlaveHandshake> accepted = new ConcurrentLinkedQueue<>();
     private final AtomicInteger questions = new AtomicInteger();
     private final AtomicInteger lookUps = new AtomicInteger();
     private final List<Socket> sockets = new ArrayList<>();
     private final PendingConnections pending = new PendingConnections((channel, handshake) -> {
-        admitted.add(handshake);
+        accepted.add(handshake);
         channel.close();
     });
     private final KnownReplicas replicas = new KnownReplicas(this::view);
     private volatile List<ReplicaView> view = List.of(new ReplicaView(2, HERE, "", true, true));
     private volatile Answer answer = Answer.AUTHENTICATES;
     private ServerSocketChannel port;
-    private ReplicationAdmission admission;
+    private ReplicaAuthenticator authenticator;
     private byte[] lastProof;
 
     private List<ReplicaView> view() {
@@ -70,7 +70,7 @@ class ReplicationAdmissionTest {
     }
 
     private void master(long registrationMs, User... users) {
-        admission = new ReplicationAdmission(
+        authenticator = new ReplicaAuthenticator(
                 new BrokerCredentials(List.of(users)),
                 GROUP,
                 replicas,
@@ -86,7 +86,7 @@ class ReplicationAdmissionTest {
                 new Socket(InetAddress.getLoopbackAddress(), port.socket().getLocalPort());
         sockets.add(socket);
         socket.setSoTimeout(TIMEOUT_MS);
-        pending.add(port.accept(), admission);
+        pending.add(port.accept(), authenticator);
         return socket;
     }
 
@@ -95,8 +95,8 @@ class ReplicationAdmissionTest {
     }
 
     private static ByteBuffer read(Socket socket) throws IOException {
-        return ByteBuffer.allocate(AdmissionFrames.BYTES)
-                .put(socket.getInputStream().readNBytes(AdmissionFrames.BYTES));
+        return ByteBuffer.allocate(AuthenticationFrames.BYTES)
+                .put(socket.getInputStream().readNBytes(AuthenticationFrames.BYTES));
     }
 
     private String verdict(long id, User... users) throws IOException {
@@ -105,7 +105,7 @@ class ReplicationAdmissionTest {
 
     /** Plays RocketMQ's client, which repeats its handshake after a read that brought none. */
     private String verdict(ByteBuffer handshake, GroupIdentity group, User... users) throws IOException {
-        int before = admitted.size();
+        int before = accepted.size();
         SlaveAuthentication slave = new SlaveAuthentication(new BrokerCredentials(List.of(users)), group);
         Socket socket = connect();
         socket.getOutputStream().write(slave.inPlaceOf(handshake.duplicate()).array());
@@ -117,7 +117,7 @@ class ReplicationAdmissionTest {
             socket.getOutputStream().write(lastProof);
             slave.onRead(read(socket));
         }
-        return admitted.size() > before ? ADMITTED : slave.problem().orElse("challenged");
+        return accepted.size() > before ? ADMITTED : slave.problem().orElse("challenged");
     }
 
     private static void assertRejected(Rejection expected, String verdict) {
@@ -135,7 +135,7 @@ class ReplicationAdmissionTest {
     @CsvSource({"true,false", "false,true", "true,true"})
     void theFlagsOfTheHandshakeSurvive(boolean lastFile, boolean learner) throws IOException {
         assertEquals(ADMITTED, verdict(new SlaveHandshake(2, lastFile, learner, false).encode(), GROUP, OLD));
-        assertEquals(new SlaveHandshake(2, lastFile, learner, !(lastFile && learner)), admitted.peek());
+        assertEquals(new SlaveHandshake(2, lastFile, learner, !(lastFile && learner)), accepted.peek());
     }
 
     @Test
@@ -154,7 +154,7 @@ class ReplicationAdmissionTest {
                 .write(new SlaveHandshake(2, false, false, true).encode().array());
         read(replay);
         replay.getOutputStream().write(lastProof);
-        assertEquals(Optional.of(Rejection.WRONG_CREDENTIALS.reason), AdmissionFrames.reasonIn(read(replay)));
+        assertEquals(Optional.of(Rejection.WRONG_CREDENTIALS.reason), AuthenticationFrames.reasonIn(read(replay)));
     }
 
     @Test
@@ -201,7 +201,7 @@ class ReplicationAdmissionTest {
         connect().getOutputStream().write(handshake(3).array());
         await().until(() -> lookUps.get() > 1);
         view = List.of(new ReplicaView(3, HERE, "", true, false));
-        await().until(() -> admitted.size() == 1);
+        await().until(() -> accepted.size() == 1);
     }
 
     @Test
@@ -209,7 +209,7 @@ class ReplicationAdmissionTest {
         Socket socket = connect();
         socket.getOutputStream().write(handshake(2).putInt(0, 2).array());
         assertEquals(-1, socket.getInputStream().read());
-        assertTrue(admitted.isEmpty());
+        assertTrue(accepted.isEmpty());
     }
 
     @Test

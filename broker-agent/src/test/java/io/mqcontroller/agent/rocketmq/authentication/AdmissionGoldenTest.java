@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,15 +20,15 @@ class AdmissionGoldenTest {
     void framesKeepTheirEncoding() {
         FormatFacts facts = new FormatFacts();
         byte[] nonce = "0123456789abcdef".getBytes(UTF_8);
-        byte[] statement = AdmissionFrames.statement(nonce, 11, GROUP);
+        byte[] statement = AuthenticationFrames.statement(nonce, 11, GROUP);
         BrokerCredentials credentials =
                 new BrokerCredentials(List.of(new User("new", "new-secret"), new User("old", "old-secret")));
 
-        facts.addBytes("challenge", AdmissionFrames.challenge(nonce));
+        facts.addBytes("challenge", AuthenticationFrames.challenge(nonce));
         facts.addBytes("statement", statement);
         facts.addBytes("proof", credentials.prove(statement));
         for (Rejection rejection : Rejection.values()) {
-            facts.addBytes("rejection " + rejection, AdmissionFrames.rejection(rejection));
+            facts.addBytes("rejection " + rejection, AuthenticationFrames.rejection(rejection));
         }
         RemotingCommand question = GROUP.request(AgentRequest.AUTHENTICATES.code());
         question.getExtFields().forEach((name, value) -> facts.add("request field " + name, value));
@@ -39,6 +39,6 @@ class AdmissionGoldenTest {
                 .getExtFields()
                 .forEach((name, value) ->
                         facts.add("response field " + name, value.equals(process) ? "PROCESS" : value));
-        facts.assertCompatible("admission-frames");
+        facts.assertCompatible("authenticator-frames");
     }
 }

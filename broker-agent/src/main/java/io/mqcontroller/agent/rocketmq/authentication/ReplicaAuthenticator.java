@@ -1,8 +1,8 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.core.ReplicaView;
 import io.mqcontroller.agent.jobs.Wait;
-import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.io.IOException;
 import java.net.Socket;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Decides whether a connection to the replication port is a replica of this group. A replica that can authenticate must do so; any other
  * must connect from its own machine.
  */
-public final class ReplicationAdmission {
+public final class ReplicaAuthenticator {
     /** A new replica connects before its master has been told of it. RocketMQ's slave repeats its handshake after 5 s. */
     private static final long REGISTRATION_MS = 3_000;
 
@@ -36,7 +36,7 @@ public final class ReplicationAdmission {
     private final Set<Long> authenticating = ConcurrentHashMap.newKeySet();
 
     /** @param askReplica puts the {@link CredentialsQuestion} to an address */
-    public ReplicationAdmission(
+    public ReplicaAuthenticator(
             BrokerCredentials credentials,
             GroupIdentity group,
             KnownReplicas replicas,
@@ -44,7 +44,7 @@ public final class ReplicationAdmission {
         this(credentials, group, replicas, askReplica, REGISTRATION_MS);
     }
 
-    ReplicationAdmission(
+    ReplicaAuthenticator(
             BrokerCredentials credentials,
             GroupIdentity group,
             KnownReplicas replicas,
@@ -58,8 +58,8 @@ public final class ReplicationAdmission {
     }
 
     /** For a broker without credentials, whose port is open to all. */
-    public static ReplicationAdmission open() {
-        return new ReplicationAdmission(
+    public static ReplicaAuthenticator open() {
+        return new ReplicaAuthenticator(
                 new BrokerCredentials(List.of()),
                 new GroupIdentity("", ""),
                 new KnownReplicas(List::of),
@@ -75,7 +75,7 @@ public final class ReplicationAdmission {
         return new SlaveAuthentication(credentials, group);
     }
 
-    /** Whether a replica that was admitted has been removed from the group since. */
+    /** Whether a replica that was accepted has been removed from the group since. */
     public boolean isRemoved(long brokerId) {
         return isEnforced() && replicas.find(brokerId).isEmpty();
     }
@@ -85,7 +85,7 @@ public final class ReplicationAdmission {
      *
      * @return empty if the connection is to be closed
      */
-    public Optional<SlaveHandshake> admit(Socket socket) throws IOException, InterruptedException {
+    public Optional<SlaveHandshake> accept(Socket socket) throws IOException, InterruptedException {
         socket.setSoTimeout(READ_TIMEOUT_MS);
         socket.setTcpNoDelay(true);
         byte[] frame = socket.getInputStream().readNBytes(SlaveHandshake.BYTES);
@@ -104,19 +104,19 @@ public final class ReplicationAdmission {
             log.rejected(
                     "replica " + id + " from " + socket.getRemoteSocketAddress() + " at the replication port",
                     rejection.get().reason);
-            socket.getOutputStream().write(AdmissionFrames.rejection(rejection.get()));
+            socket.getOutputStream().write(AuthenticationFrames.rejection(rejection.get()));
             return Optional.empty();
         }
         return handshake;
     }
 
     private Optional<Rejection> authenticate(Socket socket, long id) throws IOException, InterruptedException {
-        byte[] nonce = new byte[AdmissionFrames.NONCE_BYTES];
+        byte[] nonce = new byte[AuthenticationFrames.NONCE_BYTES];
         random.nextBytes(nonce);
-        socket.getOutputStream().write(AdmissionFrames.challenge(nonce));
+        socket.getOutputStream().write(AuthenticationFrames.challenge(nonce));
         byte[] proof = socket.getInputStream().readNBytes(BrokerCredentials.PROOF_BYTES);
         if (proof.length < BrokerCredentials.PROOF_BYTES
-                || !credentials.verify(AdmissionFrames.statement(nonce, id, group), proof)) {
+                || !credentials.verify(AuthenticationFrames.statement(nonce, id, group), proof)) {
             return Optional.of(Rejection.WRONG_CREDENTIALS);
         }
         if (await(id, replica -> true).isEmpty()) {

@@ -1,8 +1,8 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion.Answer;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion.Answer;
 import io.mqcontroller.agent.rocketmq.peers.FakePeers;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.ControllerAccess.User;

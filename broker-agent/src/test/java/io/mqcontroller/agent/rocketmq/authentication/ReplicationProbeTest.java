@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,9 +37,9 @@ class ReplicationProbeTest {
                 }
             });
             try (Socket socket = port.accept()) {
-                ReplicationAdmission admission = new ReplicationAdmission(
+                ReplicaAuthenticator authenticator = new ReplicaAuthenticator(
                         to, GROUP, new KnownReplicas(List::of), any -> CredentialsQuestion.Answer.NONE);
-                assertEquals(Optional.empty(), admission.admit(socket), "a probe never replicates");
+                assertEquals(Optional.empty(), authenticator.accept(socket), "a probe never replicates");
             }
             return outcome.get();
         }

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.jobs.OwnThread;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 
-/** Holds new connections to the replication port until they are admitted or rejected, each on a thread of its own. */
+/** Holds new connections to the replication port until they are accepted or rejected, each on a thread of its own. */
 public final class PendingConnections {
     static final int MAX_PENDING = 64;
 
@@ -23,7 +23,7 @@ public final class PendingConnections {
     /** With their sources, oldest first. */
     private final Map<Thread, InetAddress> pending = new LinkedHashMap<>();
 
-    /** Takes an admitted connection over. */
+    /** Takes an accepted connection over. */
     public interface Replicator {
         void serve(SocketChannel channel, SlaveHandshake handshake) throws IOException;
     }
@@ -33,7 +33,7 @@ public final class PendingConnections {
     }
 
     /** Does not block. */
-    public synchronized void add(SocketChannel channel, ReplicationAdmission admission) throws IOException {
+    public synchronized void add(SocketChannel channel, ReplicaAuthenticator authenticator) throws IOException {
         if (pending.size() >= MAX_PENDING) {
             // From the busiest source, so that a flood displaces itself and not a slave.
             List<InetAddress> sources = List.copyOf(pending.values());
@@ -41,7 +41,7 @@ public final class PendingConnections {
                     pending.keySet(),
                     Comparator.comparingInt(thread -> Collections.frequency(sources, pending.get(thread)))));
         }
-        Thread thread = OwnThread.HANDSHAKE.newThread(() -> decide(channel, admission));
+        Thread thread = OwnThread.HANDSHAKE.newThread(() -> decide(channel, authenticator));
         try {
             thread.start();
             pending.put(thread, channel.socket().getInetAddress());
@@ -51,7 +51,7 @@ public final class PendingConnections {
         }
     }
 
-    /** Closes the connections that are not admitted yet. */
+    /** Closes the connections that are not accepted yet. */
     public synchronized void close() {
         List.copyOf(pending.keySet()).forEach(this::drop);
     }
@@ -66,17 +66,17 @@ public final class PendingConnections {
         return pending.remove(Thread.currentThread()) != null;
     }
 
-    private void decide(SocketChannel channel, ReplicationAdmission admission) {
+    private void decide(SocketChannel channel, ReplicaAuthenticator authenticator) {
         boolean served = false;
         try {
-            Optional<SlaveHandshake> handshake = admission.admit(channel.socket());
+            Optional<SlaveHandshake> handshake = authenticator.accept(channel.socket());
             // After finish() no interrupt comes, which would close a file of the store.
             if (handshake.isPresent() && finish()) {
                 replicator.serve(channel, handshake.get());
                 served = true;
             }
         } catch (IOException | InterruptedException e) {
-            LOG.debug("agent: a connection to the replication port ended before it was admitted", e);
+            LOG.debug("agent: a connection to the replication port ended before it was accepted", e);
         } finally {
             finish();
             if (!served) {

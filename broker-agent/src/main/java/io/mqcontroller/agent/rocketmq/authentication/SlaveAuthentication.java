@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ public final class SlaveAuthentication {
             return sent.get().encode();
         }
         byte[] proof = nonce.map(challenge -> credentials.prove(
-                        AdmissionFrames.statement(challenge, sent.get().brokerId(), group)))
+                        AuthenticationFrames.statement(challenge, sent.get().brokerId(), group)))
                 .orElse(new byte[0]);
         nonce = Optional.empty();
         return ByteBuffer.wrap(proof);
@@ -45,20 +45,20 @@ public final class SlaveAuthentication {
 
     /** @param read what the master has sent during the handshake, up to its position; a challenge is removed from it */
     public void onRead(ByteBuffer read) {
-        if (read.position() < AdmissionFrames.BYTES) {
+        if (read.position() < AuthenticationFrames.BYTES) {
             return;
         }
-        problem = AdmissionFrames.reasonIn(read)
+        problem = AuthenticationFrames.reasonIn(read)
                 .map(reason -> "its master rejects it at the replication port: " + reason)
                 .or(() -> problem);
-        Optional<byte[]> challenge = AdmissionFrames.nonceIn(read);
+        Optional<byte[]> challenge = AuthenticationFrames.nonceIn(read);
         if (challenge.isPresent() && sent.isPresent()) {
             nonce = challenge;
             read.clear();
         }
     }
 
-    /** Why the master rejected this slave last; empty once it is admitted, or follows another master. Any thread. */
+    /** Why the master rejected this slave last; empty once it is accepted, or follows another master. Any thread. */
     public Optional<String> problem() {
         return problem;
     }

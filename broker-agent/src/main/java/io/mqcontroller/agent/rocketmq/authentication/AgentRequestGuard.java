@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.rocketmq.peers.ForwardedConnection;
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -13,7 +13,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
- * Admits the request codes that are reserved for agents from brokers only. It replaces RocketMQ's authorization for them, which lets every
+ * Accepts the request codes that are reserved for agents from brokers only. It replaces RocketMQ's authorization for them, which lets every
  * user send an unknown code, or from 5.5.1 on no user.
  */
 public final class AgentRequestGuard implements RequestPipeline {

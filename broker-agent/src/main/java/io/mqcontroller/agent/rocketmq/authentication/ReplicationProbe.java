@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.proto.config.Addresses;
@@ -25,7 +25,7 @@ public record ReplicationProbe(BrokerCredentials credentials, GroupIdentity grou
     private static final int OTHER_PROCESS = 2;
     private static final int WRONG_CREDENTIALS = 3;
 
-    /** No replica has this id, so the proof admits no slave. */
+    /** No replica has this id, so the proof authenticates no slave. */
     private static final long NO_REPLICA = -1;
 
     /**
@@ -63,7 +63,7 @@ public record ReplicationProbe(BrokerCredentials credentials, GroupIdentity grou
         return frame.length == SlaveHandshake.BYTES && ByteBuffer.wrap(frame).getInt() == MAGIC;
     }
 
-    /** A broker without credentials is accepted, because as a slave it is admitted by its address. */
+    /** A broker without credentials is accepted, because as a slave it is accepted by its address. */
     void respond(byte[] frame, Socket socket) throws IOException {
         ByteBuffer fields = ByteBuffer.wrap(frame).position(Integer.BYTES);
         int verdict = ACCEPTED;
@@ -78,6 +78,6 @@ public record ReplicationProbe(BrokerCredentials credentials, GroupIdentity grou
     }
 
     private byte[] statement(byte[] frame) {
-        return AdmissionFrames.statement(frame, NO_REPLICA, group);
+        return AuthenticationFrames.statement(frame, NO_REPLICA, group);
     }
 }

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.proto.log.LogLimiter;
 import org.apache.rocketmq.logging.org.slf4j.Logger;

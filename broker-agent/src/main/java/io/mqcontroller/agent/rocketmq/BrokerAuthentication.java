@@ -1,12 +1,12 @@
 package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.ReplicaView;
-import io.mqcontroller.agent.rocketmq.admission.AgentRequestGuard;
-import io.mqcontroller.agent.rocketmq.admission.BrokerCredentials;
-import io.mqcontroller.agent.rocketmq.admission.CredentialsQuestion;
-import io.mqcontroller.agent.rocketmq.admission.KnownReplicas;
-import io.mqcontroller.agent.rocketmq.admission.ReplicationAdmission;
-import io.mqcontroller.agent.rocketmq.admission.ReplicationProbe;
+import io.mqcontroller.agent.rocketmq.authentication.AgentRequestGuard;
+import io.mqcontroller.agent.rocketmq.authentication.BrokerCredentials;
+import io.mqcontroller.agent.rocketmq.authentication.CredentialsQuestion;
+import io.mqcontroller.agent.rocketmq.authentication.KnownReplicas;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicaAuthenticator;
+import io.mqcontroller.agent.rocketmq.authentication.ReplicationProbe;
 import io.mqcontroller.agent.rocketmq.config.BrokerSettings;
 import io.mqcontroller.agent.rocketmq.forwarding.BornHosts;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
@@ -17,7 +17,7 @@ import org.apache.rocketmq.broker.auth.pipeline.AuthenticationPipeline;
 import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
 
 /** Wires what tells the replicas of the group from other callers, on all ports of a broker. */
-final class BrokerAdmission {
+final class BrokerAuthentication {
     private final BrokerSettings settings;
     private final BrokerCredentials credentials;
     private final KnownReplicas replicas = new KnownReplicas(this::knownReplicas);
@@ -25,7 +25,7 @@ final class BrokerAdmission {
     private volatile Supplier<List<ReplicaView>> agent = List::of;
 
     /** @throws IllegalArgumentException if the credentials are incomplete */
-    BrokerAdmission(BrokerSettings settings) {
+    BrokerAuthentication(BrokerSettings settings) {
         this.settings = settings;
         credentials = BrokerCredentials.parse(settings.auth().getInnerClientAuthenticationCredentials());
     }
@@ -57,9 +57,9 @@ final class BrokerAdmission {
         return new CredentialsQuestion(credentials);
     }
 
-    ReplicationAdmission replicationPort(Peers peers) {
+    ReplicaAuthenticator replicationPort(Peers peers) {
         GroupIdentity group = GroupIdentity.of(settings.broker());
-        return new ReplicationAdmission(
+        return new ReplicaAuthenticator(
                 credentials, group, replicas, address -> CredentialsQuestion.ask(peers, group, address));
     }
 }

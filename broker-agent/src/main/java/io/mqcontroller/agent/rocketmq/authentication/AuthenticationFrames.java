@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import java.nio.ByteBuffer;
@@ -11,7 +11,7 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
  * Encodes what a master may send before RocketMQ's handshake: a challenge or a rejection. Both have the size of that handshake's header
  * and a state that RocketMQ never sends, so that a slave that does not know them logs them and disconnects.
  */
-final class AdmissionFrames {
+final class AuthenticationFrames {
     static final int BYTES = AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE;
     static final int NONCE_BYTES = BYTES - Integer.BYTES;
 
@@ -20,7 +20,7 @@ final class AdmissionFrames {
     /** Where RocketMQ reads an offset, which it logs. */
     private static final int CODE_AT = 2 * Integer.BYTES;
 
-    private AdmissionFrames() {}
+    private AuthenticationFrames() {}
 
     static byte[] challenge(byte[] nonce) {
         return ByteBuffer.allocate(BYTES).putInt(CHALLENGE).put(nonce).array();

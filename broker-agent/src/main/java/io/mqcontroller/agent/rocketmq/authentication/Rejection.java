@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.admission;
+package io.mqcontroller.agent.rocketmq.authentication;
 
 import java.util.Arrays;
 

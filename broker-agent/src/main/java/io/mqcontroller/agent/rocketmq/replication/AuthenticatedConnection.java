@@ -1,6 +1,6 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
-import io.mqcontroller.agent.rocketmq.admission.SlaveHandshake;
+import io.mqcontroller.agent.rocketmq.authentication.SlaveHandshake;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
@@ -9,24 +9,24 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 
 /**
- * Replicates to a slave whose handshake admission has read. It keeps the admitted identity: RocketMQ lets a second handshake change it,
+ * Replicates to a slave whose handshake the authenticator has read. It keeps the accepted identity: RocketMQ lets a second handshake change it,
  * and the connection would then acknowledge for another replica.
  */
-final class AdmittedConnection extends AutoSwitchHAConnection {
+final class AuthenticatedConnection extends AutoSwitchHAConnection {
     private final long brokerId;
     private final Runnable transfers;
 
-    AdmittedConnection(
+    AuthenticatedConnection(
             AutoSwitchHAService service,
             SocketChannel channel,
             EpochFile epochs,
-            SlaveHandshake admitted,
+            SlaveHandshake accepted,
             Runnable transfers)
             throws IOException {
         super(service, channel, epochs);
-        brokerId = admitted.brokerId();
+        brokerId = accepted.brokerId();
         this.transfers = transfers;
-        StoreInternals.takeHandshake(this, brokerId, admitted.syncFromLastFile(), admitted.learner());
+        StoreInternals.takeHandshake(this, brokerId, accepted.syncFromLastFile(), accepted.learner());
     }
 
     /** RocketMQ's sender polls for this state, and the slave's first confirmation is announced before it. */

@@ -25,7 +25,8 @@ class PeersTest {
     private static final long NEVER_MS = 3_600_000;
     private static final RemotingCommand REQUEST = RemotingCommand.createRequestCommand(1, null);
     private static final RemotingCommand RESPONSE = RemotingCommand.createResponseCommand(0, null);
-    private static final UnreachableException REFUSED = new UnreachableException("a", "refused");
+
+    private final UnreachableException refused = new UnreachableException("a", "refused");
 
     private final AtomicLong nowMs = new AtomicLong();
     private final List<CompletableFuture<RemotingCommand>> sent = new ArrayList<>();
@@ -93,7 +94,7 @@ class PeersTest {
         List<Long> attempts = new ArrayList<>();
         for (long atMs = 0; atMs < 60_000; atMs += 10) {
             if (link.outage(atMs).isEmpty()) {
-                link.onFailedConnection(REFUSED, atMs, atMs);
+                link.onFailedConnection(refused, atMs, atMs);
                 attempts.add(atMs);
             }
         }
@@ -104,7 +105,7 @@ class PeersTest {
         }
         assertEquals(30, attempts.stream().filter(atMs -> atMs >= 30_000).count());
 
-        link.onFailedConnection(REFUSED, 90_000, 90_000);
+        link.onFailedConnection(refused, 90_000, 90_000);
         assertTrue(link.outage(90_000).isEmpty(), "an outage that no caller has watched begins again");
     }
 }

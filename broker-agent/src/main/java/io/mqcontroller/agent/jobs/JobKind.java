@@ -80,6 +80,19 @@ public enum JobKind implements Executor {
     SERVE_QUEUES(DISK, "a request for queues"),
 
     // Broker metadata.
+    COPY_STORED_TABLE(DISK, 200, "the replication"),
+    COPY_MEMORY_TABLE(NETWORK, 200, "the replication"),
+    COPY_OFFSETS(DISK, 200, "the replication of consumer offsets"),
+    COPY_TIMER_METRICS(DISK, 10_000, "the replication of timer metrics"),
+    SERVE_STORED_TABLE(DISK, 250, "the check for changes"),
+    SERVE_MEMORY_TABLE(NETWORK, 250, "the check for changes"),
+    SERVE_OFFSETS(NETWORK, 250, "the search for changed consumer offsets"),
+    FLUSH_TABLES(DISK, 250, "the flush of broker metadata"),
+    DECODE_METADATA(NETWORK, "a response with broker metadata"),
+    FETCH_TOPICS(DISK, "the fetch of single topics"),
+    SERVE_PARKED(NETWORK, "a slave's request that has waited for the promotion"),
+    RESTORE_OFFSETS(DISK, "a request to restore consumer offsets"),
+    INSTALL_SUBSCRIPTIONS(NETWORK, "the installation of Lite subscriptions"),
     SYNC_SMALL_FILES(DISK, 1_000, "the backup of the store's metadata files"),
 
     // Health.

@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq;
 
 import io.mqcontroller.agent.core.AgentKeys;
 import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
@@ -58,17 +59,20 @@ import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.replication.StoreSetup;
 import io.mqcontroller.agent.rocketmq.resend.LossTracking;
 import io.mqcontroller.agent.rocketmq.routes.VirtualIp;
+import io.mqcontroller.agent.rocketmq.state.LedgerTerms;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedStates;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.rocketmq.warmup.PromotionWarmUp;
 import io.mqcontroller.agent.runtime.AgentConfig;
 import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.ControllerAccess;
 import io.mqcontroller.agent.spi.Durability;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.WritePermit;
 import io.mqcontroller.agent.store.SyncedCopies;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.truncation.RebuildRequests;
 import io.mqcontroller.proto.config.BrokerStoreLock;
 import io.mqcontroller.proto.config.StoreFiles;
@@ -77,7 +81,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -166,11 +170,17 @@ final class AgentAssembly {
         members = new GroupMembers(broker, ownAddress);
         routes = new RouteHandover(members::listThisBrokerAsMaster, RouteHandover.DEFAULT_TIMEOUT_MS);
 
+        SharedLedger slaves = new SharedLedger(
+                ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2),
+                this::commitRule,
+                Clock::monotonicMs,
+                this::onEndOfWithholding);
         tables = new BrokerTables(
                 broker,
                 files,
                 this::isMaster,
-                this::acknowledgingReplicas,
+                slaves,
+                peers,
                 () -> ReplicatedQueues.of(store).compareNow(),
                 this::whenMasterIsAccepted);
         replication =
@@ -182,7 +192,7 @@ final class AgentAssembly {
                 .map(set -> set.members().size())
                 .orElse(0));
         replication.authenticateBy(authentication.replicationPort(peers));
-        StoreSetup.apply(store, replication, new BrokerQueueHost(peers, tables));
+        StoreSetup.apply(store, replication, new BrokerQueueHost(peers, tables), slaves);
         consumers = new ConsumerRewind(broker, System::nanoTime);
         replication.replicateWith(new ReplicatedStates(kind -> stateOf(kind, store)));
         roles = new StoreRoleSwitch(
@@ -204,11 +214,7 @@ final class AgentAssembly {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         toClients = new AgentBroker2Client(broker, forwarding::expectsClients);
         health = StoreHealth.of(store);
-        damageReports = new DamageReports(
-                GroupIdentity.of(names),
-                replication::getSyncStateSet,
-                store.getMessageStoreConfig()::getMinInSyncReplicas,
-                this::onDamageFound);
+        damageReports = new DamageReports(GroupIdentity.of(names), slaves, this::onDamageFound);
         comparer = comparerOf(store);
         deliveries = new Deliveries(broker, positions::retentionHold);
         positions.onDrop(deliveries.drops()::add);
@@ -231,8 +237,7 @@ final class AgentAssembly {
                 BrokerLauncher::exitForRebuild);
         losses = new LossTracking(broker, peers, ownAddress, replication, roles, writes, durability, rebuilds);
         replica = new RocketMqBrokerReplica(
-                new RocketMqBrokerReplica.Store(
-                        store, replication, roles, health, damageReports, comparer, extent, launch.work()),
+                new RocketMqBrokerReplica.Store(store, replication, roles, health, comparer, extent, launch.work()),
                 tables,
                 writes,
                 services,
@@ -252,6 +257,7 @@ final class AgentAssembly {
 
     private ReplicatedState stateOf(ReplicatedStates.Kind kind, DefaultMessageStore store) {
         return switch (kind) {
+            case LEDGER -> new LedgerTerms(tables.slaves());
             case TABLES -> tables;
             case QUEUES -> ReplicatedQueues.of(store);
             case COMPACTED_TOPICS ->
@@ -316,8 +322,13 @@ final class AgentAssembly {
         return Staleness.isMember(agent.status());
     }
 
-    private Set<Long> acknowledgingReplicas() {
-        return replication.commitRule().members();
+    private CommitRule commitRule() {
+        return replication.commitRule();
+    }
+
+    private void onEndOfWithholding(String cause) {
+        new BrokerLog().info("former members cannot stay electable: " + cause);
+        checkSlavesSoon();
     }
 
     private boolean isMaster() {

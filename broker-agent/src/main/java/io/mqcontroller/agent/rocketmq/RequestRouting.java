@@ -13,6 +13,7 @@ import io.mqcontroller.agent.rocketmq.fencing.PermittedSendProcessor;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.AdmittingExecutor;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.forwarding.ConfirmationHook;
 import io.mqcontroller.agent.rocketmq.forwarding.DistinctConsumers;
 import io.mqcontroller.agent.rocketmq.forwarding.EarlyReplies;
 import io.mqcontroller.agent.rocketmq.forwarding.RepeatedChanges;
@@ -21,7 +22,6 @@ import io.mqcontroller.agent.rocketmq.forwarding.ReplyChannels;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestAdmission;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestKind;
 import io.mqcontroller.agent.rocketmq.forwarding.RequestRouter;
-import io.mqcontroller.agent.rocketmq.forwarding.WithholdingHook;
 import io.mqcontroller.agent.rocketmq.health.PullCounter;
 import io.mqcontroller.agent.rocketmq.log.LogRangeProcessor;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
@@ -31,7 +31,6 @@ import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
-import io.mqcontroller.agent.rocketmq.queues.QueueDeletionHook;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.resend.ResendProcessor;
@@ -40,6 +39,7 @@ import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.tables.PendingChange;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
@@ -211,15 +211,12 @@ record RequestRouting(BrokerController broker, BrokerTables tables) {
             port.registerProcessor(AgentRequest.LOG_RANGE.code(), group.guard(new LogRangeProcessor(log)), logReader);
             port.registerProcessor(AgentRequest.AUTHENTICATES.code(), group.guard(credentials), null);
             tables.serveAt(port);
-            port.registerRPCHook(new WithholdingHook(
-                    replication.withholding(),
-                    () -> tables.leads() ? broker.getMessageStore().getStateMachineVersion() : 0,
-                    broker.getConsumerOffsetManager()));
+            port.registerRPCHook(new ConfirmationHook(
+                    tables.slaves(), new ChangedState(broker, tables, queues, replication), PendingChange.WITHIN_MS));
             port.registerProcessor(AgentRequest.DAMAGE_REPORT.code(), group.guard(damageReports), logReader);
             port.registerProcessor(
                     AgentRequest.QUEUE_STATES.code(), group.guard(parked.around(queues, queueReader)), queueReader);
             port.registerProcessor(AgentRequest.QUEUE_ENTRIES.code(), group.guard(queues), queueReader);
-            port.registerRPCHook(new QueueDeletionHook(queues));
 
             port.registerProcessor(AgentRequest.LOG_STATE.code(), group.guard(logState), null);
         }

@@ -11,7 +11,8 @@ import io.mqcontroller.agent.core.comparison.ComparisonOrder;
 import io.mqcontroller.agent.core.comparison.LogComparison;
 import io.mqcontroller.agent.core.health.HealthReport;
 import io.mqcontroller.agent.core.health.WorkProgress;
-import io.mqcontroller.agent.rocketmq.comparison.DamageReports;
+import io.mqcontroller.agent.core.ledger.Standing;
+import io.mqcontroller.agent.jobs.Wait;
 import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
@@ -29,7 +30,6 @@ import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.MessageCount;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
-import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.spi.BrokerReplica;
@@ -39,16 +39,15 @@ import io.mqcontroller.agent.spi.LogPosition;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.spi.StoreCondition;
+import io.mqcontroller.agent.tables.SharedLedger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.HAConnectionState;
@@ -58,9 +57,8 @@ import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 final class RocketMqBrokerReplica implements BrokerReplica {
 
     /** Bounds what a slow slave other than the successor adds to the pause. */
-    private static final long COMMIT_WITHIN_NANOS = 250_000_000;
+    private static final long COMMIT_WITHIN_MS = 250;
 
-    private static final long COMMIT_POLL_NANOS = 200_000;
     private static final long COUNT_PERIOD_NANOS = 200_000_000;
 
     private final DefaultMessageStore store;
@@ -69,7 +67,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private final StoreRoleSwitch roles;
     private final ReplicatedQueues queues;
     private final StoreHealth health;
-    private final DamageReports damageReports;
+    private final SharedLedger ledger;
     private final Optional<LogComparer> comparer;
     private final LogExtentWatch extent;
     private final WorkMonitor work;
@@ -104,7 +102,6 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             ConfirmedHaService replication,
             StoreRoleSwitch roles,
             StoreHealth health,
-            DamageReports damageReports,
             Optional<LogComparer> comparer,
             LogExtentWatch extent,
             WorkMonitor work) {}
@@ -126,7 +123,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         roles = parts.roles();
         queues = ReplicatedQueues.of(store);
         health = parts.health();
-        damageReports = parts.damageReports();
+        ledger = tables.slaves();
         comparer = parts.comparer();
         extent = parts.extent();
         work = parts.work();
@@ -169,26 +166,19 @@ final class RocketMqBrokerReplica implements BrokerReplica {
             return List.of();
         }
         countMessages();
-        Set<Long> members = replication.getSyncStateSet();
         List<SlaveProgress> slaves = new ArrayList<>();
         for (AutoSwitchHAConnection slave : replicating()) {
-            if (!damageReports.keepsOut(slave.getSlaveId())
-                    && replication
-                            .states()
-                            .admits(new ReplicatedState.Slave(
-                                    slave.getSlaveId(),
-                                    slave,
-                                    members.contains(slave.getSlaveId()),
-                                    slave.isAsyncLearner()))) {
+            Standing standing = ledger.review(slave.getSlaveId(), slave, slave.isAsyncLearner());
+            if (standing.mayJoin()) {
                 long acked = slave.getSlaveAckOffset();
                 slaves.add(new SlaveProgress(
                         slave.getSlaveId(),
                         true,
                         acked,
                         slave.isAsyncLearner(),
-                        replication.states().isHandedOverTo(slave.getSlaveId()),
+                        standing.hasHandOver(),
                         messages.from(Math.max(0, acked)),
-                        tables.lagMs(slave.getSlaveId())));
+                        standing.lagMs()));
             }
         }
         return slaves;
@@ -285,10 +275,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         writes.awaitNoneOrThrow();
         flush();
         // The last sends also wait for the other slaves and for this disk. They would fail if the permit ended first.
-        long beganNanos = System.nanoTime();
-        while (!isCommitted() && System.nanoTime() - beganNanos < COMMIT_WITHIN_NANOS) {
-            LockSupport.parkNanos(COMMIT_POLL_NANOS);
-        }
+        Wait.until(this::isCommitted, COMMIT_WITHIN_MS);
     }
 
     private boolean isCommitted() {
@@ -322,7 +309,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         CommitRule rule = replication.ruleFor(members, recorded).withholding(withholds);
         forwarding.admission().onSyncStateSet(rule.hasMinimum());
         replication.commitBy(rule);
-        tables.onMembersChanged();
+        ledger.settle();
     }
 
     @Override
@@ -332,7 +319,7 @@ final class RocketMqBrokerReplica implements BrokerReplica {
 
     @Override
     public boolean mayWithhold() {
-        return store.isSyncDiskFlush() && replication.withholding().isAllowed();
+        return store.isSyncDiskFlush() && ledger.mayWithhold();
     }
 
     @Override

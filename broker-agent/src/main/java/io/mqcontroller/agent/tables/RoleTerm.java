@@ -14,6 +14,10 @@ public final class RoleTerm {
         change.run();
     }
 
+    public boolean hasEnded() {
+        return ended;
+    }
+
     public void requireCurrent() {
         if (ended) {
             throw new CancellationException("the broker's role has changed");

@@ -1,89 +1,129 @@
 package io.mqcontroller.agent.tables;
 
+import io.mqcontroller.agent.core.ledger.Change;
+import io.mqcontroller.agent.core.ledger.Outcome;
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Serves one table to the slaves for one term of a master, and tracks what they have confirmed. A request without changes waits, so each
- * change leaves immediately. The work runs on the table's own thread; no method blocks unless it says so.
+ * Serves one table to the slaves for one term of a master, and tells the ledger what they have stored. A request without changes waits,
+ * so each change leaves immediately. All work is done in {@link #step}. The other methods are for any thread, and do not block unless
+ * they say so.
  */
 @NullMarked
 public final class TableFeed {
-    /** Bounds the wait of a client that needs a change to be replicated. */
+    /** Bounds the wait of a consumer that needs a change to be replicated. */
     public static final long CONFIRM_WITHIN_MS = 4_000;
 
     private static final long POLL_MS = 1_000;
     private static final long CHECK_PERIOD_MS = 250;
+
     /** The pause between periodic checks is at least this many times as long as a check, up to a poll. */
     private static final int REST = 50;
+
     /** After the first slave, the others have this long to give entries back. */
     private static final long RESTORE_WINDOW_MS = 60_000;
 
     private final TableReplica replica;
     private final Context context;
-    private final ScheduledExecutorService thread;
+    private final SharedLedger slaves;
+    private final Runnable wake;
+    private final long ledgerTerm;
+    private final long history;
     private final RoleTerm term = new RoleTerm();
-    private final long history = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    private final Map<Long, Long> confirmed = new ConcurrentHashMap<>();
-    private final Map<Long, Poll> polls = new HashMap<>();
-    private final Deque<Waiter> waiters = new ArrayDeque<>();
+    private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+    private final Map<Long, Poll> polls = new ConcurrentSkipListMap<>();
+    private long checkDueMs;
+    private long verifiedFromMs = Long.MAX_VALUE;
 
-    /** The oldest awaited change that each slave lacks. It stays here after its client has given up. */
-    private final Map<Long, Waiter> oldestLacked = new ConcurrentHashMap<>();
-    /** The newest revision that a caller was told to be replicated. */
-    private long promised;
+    /**
+     * Provides what all tables of a master share.
+     *
+     * @param histories draws positive numbers that no other master has had
+     */
+    public record Context(SharedLedger slaves, LongSupplier epoch, LongSupplier histories, Consumer<String> warnings) {}
 
-    private long numberAtLastCheck;
-    private volatile long numberBeforeLastCheck;
-    private volatile CompletableFuture<Long> handOver = CompletableFuture.completedFuture(-1L);
+    private record Poll(EntryProtocol.Request request, CompletableFuture<EntryProtocol.Page> response, long atMs) {}
 
-    /** Provides what all tables of a master share. */
-    public record Context(SlaveRoster slaves, LongSupplier epoch, Consumer<String> warnings) {}
+    private record Task(CompletableFuture<?> result, Work work) {}
 
-    private record Poll(EntryProtocol.Request request, CompletableFuture<EntryProtocol.Page> response, long atNanos) {}
-
-    private record Waiter(long number, CompletableFuture<Void> done, long sinceNanos) {}
-
-    private interface Step {
+    private interface Work {
         void run() throws IOException;
     }
 
-    public TableFeed(TableReplica replica, Context context, ScheduledExecutorService thread) {
+    /**
+     * Adds the table to the ledger's present term.
+     *
+     * @param wake has {@link #step} called soon
+     */
+    public TableFeed(TableReplica replica, Context context, Runnable wake) {
         this.replica = replica;
         this.context = context;
-        this.thread = thread;
-        submit(new CompletableFuture<>(), replica::inherit);
-        thread.schedule(this::checkPeriodically, CHECK_PERIOD_MS, TimeUnit.MILLISECONDS);
+        this.wake = wake;
+        slaves = context.slaves();
+        history = context.histories().getAsLong();
+        ledgerTerm = slaves.ask(ledger -> {
+            ledger.serve(replica.table().name());
+            return ledger.term();
+        });
+        checkDueMs = slaves.nowMs() + CHECK_PERIOD_MS;
+        tasks.add(new Task(new CompletableFuture<>(), replica::inherit));
+    }
+
+    public String name() {
+        return replica.table().name();
+    }
+
+    /** Does the work that is due, which may wait for the disk. Returns the milliseconds until the next step. For one thread at a time. */
+    public long step() {
+        if (slaves.nowMs() >= verifiedFromMs && !term.hasEnded()) {
+            replica.markVerified();
+        }
+        // A steady stream of tasks must not starve the check.
+        do {
+            Task task = tasks.poll();
+            if (task != null) {
+                run(task);
+            }
+            if (slaves.nowMs() >= checkDueMs && !term.hasEnded()) {
+                checkPeriodically();
+            }
+        } while (!tasks.isEmpty());
+        return Math.max(1, checkDueMs - slaves.nowMs());
+    }
+
+    private void run(Task task) {
+        try {
+            term.requireCurrent();
+            task.work().run();
+        } catch (IOException | RuntimeException | LinkageError | InternalError e) {
+            task.result().completeExceptionally(term.hasEnded() ? notMaster() : e);
+        }
     }
 
     public CompletableFuture<EntryProtocol.Page> serve(EntryProtocol.Request request) {
-        Poll poll = new Poll(request, new CompletableFuture<>(), System.nanoTime());
+        boolean continues = request.known().history() == history;
+        long stored = continues ? request.known().number() : SlaveLedger.NO_REVISION;
+        slaves.tell(ledger -> ledger.onTableStored(ledgerTerm, request.slaveId(), name(), stored));
+        Poll poll = new Poll(request, new CompletableFuture<>(), slaves.nowMs());
         return submit(poll.response(), () -> {
-            if (request.known().history() == history) {
-                confirmed.put(request.slaveId(), request.known().number());
-            } else {
-                confirmed.remove(request.slaveId());
+            if (!continues) {
                 onComparison(request);
             }
             Poll superseded = polls.put(request.slaveId(), poll);
             if (superseded != null) {
                 respond(superseded);
             }
-            advance();
+            respondToDuePolls();
         });
     }
 
@@ -95,126 +135,96 @@ public final class TableFeed {
         int restored = replica.restore(request.newer(), term);
         if (restored > 0) {
             context.warnings()
-                    .accept("restored " + restored + " missing or outdated entries of "
-                            + replica.table().name() + " from replica " + request.slaveId());
+                    .accept("restored " + restored + " missing or outdated entries of " + name() + " from replica "
+                            + request.slaveId());
             replica.table().onRestored();
             replica.sync();
         }
-        thread.schedule(replica::markVerified, RESTORE_WINDOW_MS, TimeUnit.MILLISECONDS);
+        verifiedFromMs = Math.min(verifiedFromMs, slaves.nowMs() + RESTORE_WINDOW_MS);
     }
 
-    /** Completes when the table as it is now is on this broker's disk. */
-    public CompletableFuture<Void> stored(long withinMs) {
-        CompletableFuture<Void> done = limited(withinMs);
-        return submit(done, () -> {
-            recordAll(true);
-            publish();
-            done.complete(null);
-        });
+    /** Completes with the table's revision when the table as it is now is on this broker's disk. */
+    public CompletableFuture<Long> store() {
+        return storeAfter(() -> recordAll(true));
     }
 
-    /** Completes when the in-sync slaves have the table as it is now. */
-    public CompletableFuture<Void> replicated(long withinMs) {
-        return replicatedAfter(withinMs, () -> recordAll(true));
-    }
-
-    /** Completes when the in-sync slaves have these entries as they are now. */
+    /** Completes when the in-sync slaves have these entries as they are now. Fails after {@link #CONFIRM_WITHIN_MS}. */
     public CompletableFuture<Void> replicated(Collection<String> keys) {
-        return replicatedAfter(
-                CONFIRM_WITHIN_MS,
-                () -> keys.forEach(key -> replica.record(key, context.epoch().getAsLong())));
+        long deadlineMs = slaves.nowMs() + CONFIRM_WITHIN_MS;
+        return storeAfter(() -> keys.forEach(this::record))
+                .thenCompose(revision -> slaves.await(ledgerTerm, Change.of(name(), revision), deadlineMs))
+                .thenAccept(outcome -> {
+                    if (outcome != Outcome.CONFIRMED) {
+                        throw new IllegalStateException("a change of " + name() + " is unconfirmed: " + outcome);
+                    }
+                });
     }
 
-    private CompletableFuture<Void> replicatedAfter(long withinMs, Runnable record) {
-        CompletableFuture<Void> done = limited(withinMs);
-        return submit(done, () -> {
+    private CompletableFuture<Long> storeAfter(Runnable record) {
+        CompletableFuture<Long> revision = new CompletableFuture<>();
+        return submit(revision, () -> {
             record.run();
-            publish();
-            waiters.add(new Waiter(replica.number(), done, System.nanoTime()));
-            advance();
+            revision.complete(publish());
         });
     }
 
     /** Blocks until this entry is on this broker's disk. */
-    public void store(String key) throws IOException {
-        replica.record(key, context.epoch().getAsLong());
-        recheck();
+    public void storeNow(String key) throws IOException {
+        record(key);
+        submit(new CompletableFuture<>(), this::respondToDuePolls);
         replica.sync();
     }
 
-    /** From now on {@link #hasHandOver} refers to the table as it is in this moment. */
-    public void handOver() {
-        CompletableFuture<Long> number = new CompletableFuture<>();
-        handOver = submit(number, () -> {
+    /** Tells the ledger which revision belongs to this hand-over: that of the table as it is now. */
+    public void handOver(long number) {
+        submit(new CompletableFuture<>(), () -> {
             recordAll(false);
-            number.complete(replica.number());
+            long revision = replica.number();
+            slaves.tell(ledger -> ledger.onTableHandedOver(ledgerTerm, number, name(), revision));
             publish();
         });
     }
 
-    public boolean hasHandOver(long slave) {
-        return has(slave, handOver.exceptionally(failure -> Long.MAX_VALUE).getNow(Long.MAX_VALUE));
-    }
-
-    /** Whether this slave has what the table held a moment ago. A hung slave outside the SyncStateSet must not delay changes. */
-    public boolean keepsUp(long slave) {
-        return has(slave, numberBeforeLastCheck);
-    }
-
-    /** Whether this slave has every change that was reported as replicated. */
-    public synchronized boolean hasPromised(long slave) {
-        return has(slave, promised);
-    }
-
-    /** How long this slave has lacked a change that a client has waited for; 0: it lacks none. */
-    public long lagMs(long slave) {
-        Waiter oldest = oldestLacked.get(slave);
-        return oldest == null ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - oldest.sinceNanos());
-    }
-
-    /** To be called when changes wait for other slaves than before. */
-    public void recheck() {
-        submit(new CompletableFuture<>(), this::advance);
-    }
-
-    private boolean has(long slave, long number) {
-        return confirmed.getOrDefault(slave, -1L) >= number
-                || !context.slaves().follows(slave, replica.table().name());
-    }
-
-    private synchronized boolean promise(long number) {
-        boolean replicated = context.slaves().awaited().stream().allMatch(slave -> has(slave, number));
-        if (replicated) {
-            promised = number;
-        }
-        return replicated;
-    }
-
-    /** Fails everything that waits. */
+    /** Fails everything that waits. Nothing is changed after the return, and no further step is needed. */
     public void end() {
         term.end();
-        thread.execute(() -> {
-            Exception cause = new IOException("this broker is no longer master");
-            waiters.forEach(waiter -> waiter.done().completeExceptionally(cause));
-            polls.values().forEach(poll -> poll.response().completeExceptionally(cause));
-        });
+        failWaiting();
+    }
+
+    private void failWaiting() {
+        for (Task task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.result().completeExceptionally(notMaster());
+        }
+        failPolls(notMaster());
+    }
+
+    private void failPolls(Throwable cause) {
+        for (Poll poll : polls.values()) {
+            poll.response().completeExceptionally(cause);
+        }
+    }
+
+    private static IOException notMaster() {
+        return new IOException("this broker is no longer master");
     }
 
     private void checkPeriodically() {
-        term.requireCurrent();
-        long beganNanos = System.nanoTime();
+        long beganMs = slaves.nowMs();
         try {
             recordAll(false);
             publish();
         } catch (IOException | RuntimeException | LinkageError | InternalError e) {
             // The slaves report the failure, and log it once.
-            polls.values().forEach(poll -> poll.response().completeExceptionally(e));
+            failPolls(e);
         }
-        numberBeforeLastCheck = numberAtLastCheck;
-        numberAtLastCheck = replica.number();
-        long restMs = TimeUnit.NANOSECONDS.toMillis(REST * (System.nanoTime() - beganNanos));
-        thread.schedule(
-                this::checkPeriodically, Math.max(CHECK_PERIOD_MS, Math.min(POLL_MS, restMs)), TimeUnit.MILLISECONDS);
+        long revision = replica.number();
+        slaves.tell(ledger -> ledger.onTableChecked(ledgerTerm, name(), revision));
+        long nowMs = slaves.nowMs();
+        checkDueMs = nowMs + Math.max(CHECK_PERIOD_MS, Math.min(POLL_MS, REST * (nowMs - beganMs)));
+    }
+
+    private void record(String key) {
+        replica.record(key, context.epoch().getAsLong());
     }
 
     private void recordAll(boolean deliberate) {
@@ -225,46 +235,24 @@ public final class TableFeed {
         }
     }
 
-    /** The slaves sync while the master does. */
-    private void publish() throws IOException {
-        advance();
+    /** The slaves sync while the master does. Returns the revision that is on the disk afterwards. */
+    private long publish() throws IOException {
+        long revision = replica.number();
+        respondToDuePolls();
         replica.sync();
+        return revision;
     }
 
-    private void advance() {
+    private void respondToDuePolls() {
+        // A poll that has arrived during the end would wait for ever.
+        term.requireCurrent();
         Revision now = new Revision(history, replica.number());
-        for (Poll poll : List.copyOf(polls.values())) {
+        for (Poll poll : polls.values()) {
             if (!poll.request().waits()
                     || !poll.request().known().equals(now)
-                    || System.nanoTime() - poll.atNanos() > TimeUnit.MILLISECONDS.toNanos(POLL_MS)) {
+                    || slaves.nowMs() - poll.atMs() > POLL_MS) {
                 polls.remove(poll.request().slaveId());
                 respond(poll);
-            }
-        }
-        while (!waiters.isEmpty()
-                && (waiters.getFirst().done().isDone()
-                        || promise(waiters.getFirst().number()))) {
-            term.requireCurrent();
-            waiters.removeFirst().done().complete(null);
-        }
-        trackLag();
-    }
-
-    private void trackLag() {
-        if (waiters.isEmpty() && oldestLacked.isEmpty()) {
-            return;
-        }
-        Set<Long> awaited = context.slaves().awaited();
-        oldestLacked
-                .entrySet()
-                .removeIf(lacked -> !awaited.contains(lacked.getKey())
-                        || has(lacked.getKey(), lacked.getValue().number()));
-        for (long slave : awaited) {
-            if (!waiters.isEmpty() && !has(slave, waiters.getLast().number()) && !oldestLacked.containsKey(slave)) {
-                waiters.stream()
-                        .filter(waiter -> !has(slave, waiter.number()))
-                        .findFirst()
-                        .ifPresent(waiter -> oldestLacked.put(slave, waiter));
             }
         }
     }
@@ -273,21 +261,13 @@ public final class TableFeed {
         poll.response().complete(replica.page(history, poll.request()));
     }
 
-    private static CompletableFuture<Void> limited(long withinMs) {
-        return new CompletableFuture<Void>().orTimeout(withinMs, TimeUnit.MILLISECONDS);
-    }
-
-    private <T> CompletableFuture<T> submit(CompletableFuture<T> result, Step step) {
-        thread.execute(() -> {
-            try {
-                term.requireCurrent();
-                if (!result.isDone()) {
-                    step.run();
-                }
-            } catch (IOException | RuntimeException | LinkageError e) {
-                result.completeExceptionally(e);
-            }
-        });
+    private <T> CompletableFuture<T> submit(CompletableFuture<T> result, Work work) {
+        tasks.add(new Task(result, work));
+        if (term.hasEnded()) {
+            failWaiting();
+        } else {
+            wake.run();
+        }
         return result;
     }
 }

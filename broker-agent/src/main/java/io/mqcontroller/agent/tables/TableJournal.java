@@ -12,12 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Stores the stamps and deletions of a table, and the changes that the table's own file lacks. The file is a series of
- * {@link CheckedBlocks}. For one thread.
- */
+/** Keeps a table's journal in a file, as a series of {@link CheckedBlocks}. For one thread. */
 @NullMarked
-final class TableJournal {
+final class TableJournal implements Journal {
     private static final int FORMAT = 1;
     private static final int SPARE_LINES = 1_000;
 
@@ -26,21 +23,13 @@ final class TableJournal {
     /** False while the file may be missing or end in a torn batch. */
     private boolean appendable;
 
-    /**
-     * Describes the state of one key.
-     *
-     * @param entry has its value only if {@code redo} is set
-     * @param hash of the value in this broker's table
-     * @param redo whether a start must apply the entry to the table
-     */
-    record Line(TableEntry entry, long hash, boolean redo) {}
-
     TableJournal(Path file) {
         this.file = file;
     }
 
-    /** Returns the last line of each key, up to the first torn batch. */
-    Map<String, Line> read() throws IOException {
+    /** Reads up to the first torn batch. */
+    @Override
+    public Map<String, Line> read() throws IOException {
         Map<String, Line> last = new HashMap<>();
         for (DataInputStream in : CheckedBlocks.read(file, FORMAT)) {
             for (Line line :
@@ -51,12 +40,13 @@ final class TableJournal {
         return last;
     }
 
-    boolean needsRewrite(int keys) {
+    @Override
+    public boolean needsRewrite(int keys) {
         return !appendable || lines > 3L * keys + SPARE_LINES || !Files.exists(file);
     }
 
-    /** Durable on return. */
-    void append(List<Line> changed) throws IOException {
+    @Override
+    public void append(List<Line> changed) throws IOException {
         appendable = false;
         try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
             out.write(batch(changed));
@@ -66,8 +56,8 @@ final class TableJournal {
         appendable = true;
     }
 
-    /** Durable on return. */
-    void rewrite(List<Line> all) throws IOException {
+    @Override
+    public void rewrite(List<Line> all) throws IOException {
         FileSync.replace(file, batch(all));
         lines = all.size();
         appendable = true;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 public final class TableReplica {
     private final Table<?> table;
     private final TableWatch<?> watch;
-    private final TableJournal journal;
+    private final Journal journal;
     private final TableLedger ledger = new TableLedger();
     private final Set<String> unjournaled = new HashSet<>();
     /** The changes that the table's file may lack. */
@@ -39,12 +39,16 @@ public final class TableReplica {
 
     /** Reads the journal in this directory, and applies the changes that the loaded table lacks. */
     public TableReplica(Table<?> table, Path directory) throws IOException {
+        this(table, new TableJournal(directory.resolve(table.name() + ".journal")));
+    }
+
+    public TableReplica(Table<?> table, Journal journal) throws IOException {
         this.table = table;
         watch = new TableWatch<>(table);
-        journal = new TableJournal(directory.resolve(table.name() + ".journal"));
+        this.journal = journal;
         verified = table.storage() == Table.Storage.MEMORY;
         if (!verified) {
-            Map<String, TableJournal.Line> lines = journal.read();
+            Map<String, Journal.Line> lines = journal.read();
             for (String key : watch.checkAll()) {
                 stored.add(key);
                 if (!lines.containsKey(key)) {
@@ -55,7 +59,7 @@ public final class TableReplica {
         }
     }
 
-    private void recover(TableJournal.Line line) {
+    private void recover(Journal.Line line) {
         String key = line.entry().key();
         String value = watch.value(key);
         if (line.redo()) {
@@ -244,10 +248,10 @@ public final class TableReplica {
         unjournaled.clear();
     }
 
-    private TableJournal.Line lineOf(String key) {
+    private Journal.Line lineOf(String key) {
         TableEntry entry = ledger.get(key);
         boolean redo = unflushed.containsKey(key);
-        return new TableJournal.Line(
+        return new Journal.Line(
                 redo ? entry : new TableEntry(key, null, entry.stamp()), TableEntry.hash(watch.value(key)), redo);
     }
 

@@ -1,15 +1,16 @@
 package io.mqcontroller.agent.tables;
 
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import io.mqcontroller.agent.core.ledger.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,49 +23,82 @@ public final class TableWarmUp {
     private static final int JOINS = 20;
 
     private static final long SLAVE_ID = 2;
-    private static final long TIMEOUT_MS = 30_000;
     private static final String NAME = "warmUp";
 
     private TableWarmUp() {}
 
-    /** Returns whether the slave could join each time. Blocks, and must not be called on {@code thread}. */
-    public static boolean run(ScheduledExecutorService thread)
-            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    /** Returns whether the slave could join each time. */
+    public static boolean run() throws IOException {
         Scratch table = new Scratch(new ConcurrentHashMap<>());
         // A table in memory never opens its journal.
         TableReplica master = new TableReplica(table, Path.of(NAME));
         TableReplica slave = new TableReplica(new Scratch(new ConcurrentHashMap<>()), Path.of(NAME));
-        SlaveRoster roster = new SlaveRoster(Set::of, () -> 0);
-        roster.onRequest(SLAVE_ID, List.of(NAME));
-        roster.onConnected(SLAVE_ID, slave);
+        SharedLedger slaves = new SharedLedger(1, () -> new CommitRule(1, Set.of(1L), 1, 1), () -> 0, cause -> {});
         boolean joined = true;
         for (int i = 0; i < JOINS; i++) {
             table.put(NAME, Integer.toString(i));
-            TableFeed feed = new TableFeed(master, new TableFeed.Context(roster, () -> 1, warning -> {}), thread);
-            try {
-                joined &= join(feed, new TableCursor(slave, new RoleTerm()));
-            } finally {
-                feed.end();
-            }
+            slaves.lead();
+            TableFeed feed =
+                    new TableFeed(master, new TableFeed.Context(slaves, () -> 1, () -> 1, text -> {}), () -> {});
+            slaves.expect(Set.of(SLAVE_ID));
+            slaves.settle();
+            joined &= join(slaves, feed, slave) && slaves.mayWithhold();
+            feed.end();
+            slaves.resign();
         }
-        OffsetChanges offsets =
-                new OffsetChanges(() -> Map.of(NAME, Map.of(0, 1L)), () -> 1, TableLedger.PAGE_BYTES, 1);
-        ChangesReply.parse(new ChangesReply(offsets.since(Revision.NONE), "", "", 0).toBytes());
+        OffsetFeed offsets = new OffsetFeed(() -> Map.of(NAME, Map.of(0, 1L)), () -> 1, slaves, () -> {});
+        CompletableFuture<OffsetFeed.Changes> changes = new CompletableFuture<>();
+        offsets.serve(new ChangesRequest(NAME, NAME, SLAVE_ID, Revision.NONE, 0, 0), true, changes);
+        offsets.step();
+        ChangesReply.parse(new ChangesReply(changes.join().page(), "", "", 0).toBytes());
         return joined;
     }
 
     /** The first request compares the tables, and the second confirms the result. */
-    private static boolean join(TableFeed feed, TableCursor cursor)
-            throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        feed.handOver();
-        feed.recheck();
-        for (int i = 0; i < 2; i++) {
-            byte[] request = cursor.request(SLAVE_ID, List.of(NAME), false).toBytes();
-            EntryProtocol.Page page =
-                    feed.serve(EntryProtocol.Request.parse(request)).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            cursor.take(EntryProtocol.Page.parse(page.toBytes()));
+    private static boolean join(SharedLedger slaves, TableFeed feed, TableReplica slave) throws IOException {
+        feed.handOver(slaves.ask(SlaveLedger::beginHandOver));
+        Loopback master = new Loopback(feed);
+        TableFollower follower = new TableFollower(
+                slave,
+                master,
+                new TableFollower.Slave(SLAVE_ID, List.of(NAME), master, () -> 0),
+                () -> {},
+                untilMs -> {});
+        follower.step();
+        feed.step();
+        follower.step();
+        follower.step();
+        feed.step();
+        follower.end();
+        Standing standing = slaves.review(SLAVE_ID, slave, false);
+        return standing.mayJoin() && standing.hasHandOver();
+    }
+
+    private record Loopback(TableFeed feed) implements TableFollower.Master, FollowedLog {
+        @Override
+        public CompletableFuture<TableFollower.Response> entries(EntryProtocol.Request request) {
+            try {
+                return feed.serve(EntryProtocol.Request.parse(request.toBytes()))
+                        .thenApply(page -> new TableFollower.Response(TableFollower.Service.ENTRIES, page.toBytes()));
+            } catch (IOException e) {
+                return CompletableFuture.failedFuture(e);
+            }
         }
-        return feed.hasHandOver(SLAVE_ID);
+
+        @Override
+        public CompletableFuture<Optional<Map<String, String>>> wholeTable() {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+
+        @Override
+        public boolean isReplicating() {
+            return true;
+        }
+
+        @Override
+        public long end() {
+            return 0;
+        }
     }
 
     private record Scratch(Map<String, String> entries) implements Table<String> {

@@ -70,8 +70,8 @@ class TableFormatsGoldenTest {
 
     @Test
     void theJournalKeepsItsBytes(@TempDir Path directory) throws IOException {
-        TableJournal.Line changed = new TableJournal.Line(ENTRY, TableEntry.hash("value"), true);
-        TableJournal.Line deleted = new TableJournal.Line(DELETION, 0, false);
+        Journal.Line changed = new Journal.Line(ENTRY, TableEntry.hash("value"), true);
+        Journal.Line deleted = new Journal.Line(DELETION, 0, false);
         TableJournal journal = new TableJournal(directory.resolve("topics.journal"));
         journal.rewrite(List.of(changed));
         journal.append(List.of(deleted));

@@ -1,11 +1,14 @@
 package io.mqcontroller.agent.tables;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.ledger.Outcome;
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import io.mqcontroller.agent.core.ledger.Standing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,12 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,9 +32,10 @@ class TableReplicationTest {
     private static final long PATIENCE_MS = 60_000;
 
     private final Path directory;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Set<Long> members = ConcurrentHashMap.newKeySet();
-    private final SlaveRoster roster = new SlaveRoster(() -> members, () -> 0);
+    private long nowMs;
+    private final SharedLedger slaves =
+            new SharedLedger(1, () -> new CommitRule(1, members, members.size(), 1), () -> nowMs, cause -> {});
     private final Node a;
     private final Node b;
     private final Node c;
@@ -68,20 +68,21 @@ class TableReplicationTest {
 
         TableFeed lead() {
             long own = ++epoch;
-            return new TableFeed(replica, new TableFeed.Context(roster, () -> own, warning -> {}), thread);
+            slaves.lead();
+            return new TableFeed(replica, new TableFeed.Context(slaves, () -> own, () -> own, warning -> {}), () -> {});
         }
 
         EntryProtocol.Page request(TableFeed master) throws IOException {
-            roster.onRequest(id, List.of("t"));
-            return EntryProtocol.Page.parse(master.serve(EntryProtocol.Request.parse(
-                            cursor.request(id, List.of("t"), false).toBytes()))
-                    .join()
-                    .toBytes());
+            slaves.tell(ledger -> ledger.onTablesFollowed(id, List.of("t")));
+            CompletableFuture<EntryProtocol.Page> page = master.serve(EntryProtocol.Request.parse(
+                    cursor.request(id, List.of("t"), false).toBytes()));
+            master.step();
+            return EntryProtocol.Page.parse(page.join().toBytes());
         }
 
         /** Returns how many entries were sent. */
         int follow(TableFeed master) throws IOException {
-            master.stored(PATIENCE_MS).join();
+            store(master);
             int sent = 0;
             for (int round = 0; round < 100; round++) {
                 EntryProtocol.Page page = request(master);
@@ -144,10 +145,21 @@ class TableReplicationTest {
         c = new Node(3);
     }
 
-    @AfterEach
-    void stop() throws InterruptedException {
-        thread.shutdownNow();
-        assertTrue(thread.awaitTermination(1, TimeUnit.MINUTES));
+    private static void store(TableFeed master) {
+        CompletableFuture<Long> stored = master.store();
+        master.step();
+        stored.join();
+    }
+
+    private CompletableFuture<Outcome> confirm(TableFeed master) {
+        CompletableFuture<Outcome> outcome = PendingChange.begin(slaves, () -> List.of(master), PATIENCE_MS)
+                .confirm(true, SlaveLedger.NO_MARK, true);
+        master.step();
+        return outcome;
+    }
+
+    private Standing review(long slave) {
+        return slaves.review(slave, this, false);
     }
 
     @Test
@@ -176,13 +188,13 @@ class TableReplicationTest {
         c.follow(master);
         members.addAll(Set.of(1L, 2L, 3L));
         a.put("k", "v");
-        CompletableFuture<Void> confirmed = master.replicated(PATIENCE_MS);
+        CompletableFuture<Outcome> confirmed = confirm(master);
         b.follow(master);
         c.request(master);
-        master.stored(PATIENCE_MS).join();
+        store(master);
         assertFalse(confirmed.isDone());
         c.follow(master);
-        confirmed.join();
+        assertEquals(Outcome.CONFIRMED, confirmed.getNow(Outcome.MEMBER_LAGS));
         master.end();
         for (Node node : List.of(a, b, c)) {
             node.restart();
@@ -197,17 +209,18 @@ class TableReplicationTest {
         c.follow(master);
         members.addAll(Set.of(1L, 2L, 3L));
         a.put("k", "v");
-        CompletableFuture<Void> abandoned = master.replicated(PATIENCE_MS);
+        CompletableFuture<Outcome> abandoned = confirm(master);
         b.follow(master);
-        abandoned.cancel(false);
-        master.stored(PATIENCE_MS).join();
+        nowMs += PATIENCE_MS;
+        store(master);
 
-        await().until(() -> master.lagMs(3) > 0);
-        assertEquals(0, master.lagMs(2));
+        assertEquals(Outcome.MEMBER_LAGS, abandoned.getNow(Outcome.CONFIRMED));
+        assertEquals(PATIENCE_MS, review(3).lagMs());
+        assertEquals(0, review(2).lagMs());
 
         c.follow(master);
-        master.stored(PATIENCE_MS).join();
-        assertEquals(0, master.lagMs(3));
+        store(master);
+        assertEquals(0, review(3).lagMs());
     }
 
     @Test
@@ -218,12 +231,16 @@ class TableReplicationTest {
         members.addAll(Set.of(1L, 2L, 3L));
         a.put("k", "v");
         CompletableFuture<Void> confirmed = master.replicated(List.of("k"));
+        master.step();
+        assertFalse(confirmed.isDone());
         members.remove(2L);
-        confirmed.join();
-        master.handOver();
-        assertFalse(master.hasPromised(2) || master.hasHandOver(2));
+        slaves.settle();
+        assertTrue(confirmed.isDone() && !confirmed.isCompletedExceptionally());
+        master.handOver(slaves.ask(SlaveLedger::beginHandOver));
+        master.step();
+        assertFalse(review(2).mayJoin() || review(2).hasHandOver());
         b.follow(master);
-        assertTrue(master.hasPromised(2) && master.hasHandOver(2));
+        assertTrue(review(2).mayJoin() && review(2).hasHandOver());
     }
 
     @Test
@@ -234,12 +251,11 @@ class TableReplicationTest {
         members.add(2L);
         a.put("new", "v");
         a.remove("kept");
-        CompletableFuture<Void> confirmed = first.replicated(PATIENCE_MS);
-        first.stored(PATIENCE_MS).join();
+        CompletableFuture<Outcome> confirmed = confirm(first);
+        store(first);
         first.end();
-        assertEquals(
-                "this broker is no longer master",
-                confirmed.handle((none, failure) -> failure.getMessage()).join());
+        slaves.resign();
+        assertEquals(Outcome.NOT_MASTER, confirmed.join());
 
         a.follow(b.lead());
         assertEquals(Map.of("kept", "v"), a.memory);
@@ -293,7 +309,7 @@ class TableReplicationTest {
         a.put("early", "v");
         b.follow(first);
         a.remove("early");
-        first.stored(PATIENCE_MS).join();
+        store(first);
         first.end();
         IntStream.range(0, entries).forEach(i -> a.put("k" + i, "v"));
         a.replica.recordAll(epoch, true);
@@ -336,7 +352,7 @@ class TableReplicationTest {
     void theJournalOfADatabaseHoldsNoPasswords() throws IOException {
         a.storage = Table.Storage.DATABASE;
         a.put("alice", "secret");
-        a.lead().stored(PATIENCE_MS).join();
+        store(a.lead());
         String journal = Files.readString(a.journal(), StandardCharsets.ISO_8859_1);
         assertTrue(journal.contains("alice"));
         assertFalse(journal.contains("secret"));

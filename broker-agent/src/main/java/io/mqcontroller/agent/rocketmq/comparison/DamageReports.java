@@ -5,15 +5,11 @@ import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.spi.SlaveRole;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -24,7 +20,6 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * longer repeated is forgotten.
  */
 public final class DamageReports implements NettyRequestProcessor {
-    private static final long FORGOTTEN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long TIMEOUT_MS = 3_000;
     private static final String SLAVE = "slave";
     private static final String DAMAGED = "damaged";
@@ -33,37 +28,14 @@ public final class DamageReports implements NettyRequestProcessor {
     private static final String IN_SYNC = "inSync";
 
     private final GroupIdentity group;
-    private final Supplier<Set<Long>> syncStateSet;
-    private final IntSupplier minimum;
+    private final SharedLedger slaves;
     private final Consumer<ByteRange> ownDamage;
-    private final Map<Long, Long> damagedSlaves = new ConcurrentHashMap<>();
 
-    /**
-     * @param syncStateSet the set that counts for acknowledgements now
-     * @param minimum the fewest members with which the master accepts writes
-     * @param ownDamage gets each range that a slave finds damaged in this broker's log; must not block
-     */
-    public DamageReports(
-            GroupIdentity group, Supplier<Set<Long>> syncStateSet, IntSupplier minimum, Consumer<ByteRange> ownDamage) {
+    /** @param ownDamage gets each range that a slave finds damaged in this broker's log; must not block */
+    public DamageReports(GroupIdentity group, SharedLedger slaves, Consumer<ByteRange> ownDamage) {
         this.group = group;
-        this.syncStateSet = syncStateSet;
-        this.minimum = minimum;
+        this.slaves = slaves;
         this.ownDamage = ownDamage;
-    }
-
-    /** A damaged slave still stores new messages, so it is kept out of the SyncStateSet only if the group can write without it. */
-    public boolean keepsOut(long slave) {
-        return isDamaged(slave)
-                && syncStateSet.get().stream()
-                                .filter(member -> !isDamaged(member))
-                                .count()
-                        >= minimum.getAsInt();
-    }
-
-    /** Whether this slave has reported that its log is damaged, and not yet that it is repaired. */
-    boolean isDamaged(long slave) {
-        Long toldNanos = damagedSlaves.get(slave);
-        return toldNanos != null && System.nanoTime() - toldNanos < FORGOTTEN_AFTER_NANOS;
     }
 
     /**
@@ -107,13 +79,11 @@ public final class DamageReports implements NettyRequestProcessor {
             if (fields.containsKey(MASTER_FROM)) {
                 ownDamage.accept(
                         new ByteRange(Long.parseLong(fields.get(MASTER_FROM)), Long.parseLong(fields.get(MASTER_TO))));
-            } else if (Boolean.parseBoolean(fields.get(DAMAGED))) {
-                damagedSlaves.put(slave, System.nanoTime());
             } else {
-                damagedSlaves.remove(slave);
+                slaves.tell(ledger -> ledger.onDamageReported(slave, Boolean.parseBoolean(fields.get(DAMAGED))));
             }
             RemotingCommand answer = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
-            answer.addExtField(IN_SYNC, Boolean.toString(syncStateSet.get().contains(slave) && keepsOut(slave)));
+            answer.addExtField(IN_SYNC, Boolean.toString(slaves.ask(ledger -> ledger.mustLeave(slave))));
             return answer;
         } catch (IllegalArgumentException e) {
             return RemotingCommand.createResponseCommand(

@@ -1,6 +1,5 @@
 package io.mqcontroller.agent.rocketmq.forwarding;
 
-import io.mqcontroller.agent.rocketmq.tables.ConfirmationHook;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,8 @@
 package io.mqcontroller.agent.rocketmq.order;
 
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.rocketmq.compat.LiteSubscriptions;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +22,7 @@ final class LiteSubscriptionTable extends StandbyTable {
     /** RocketMQ may ask the name servers about each Lite topic, so a promotion does not wait for these. */
     private final Map<String, String> pending = new ConcurrentHashMap<>();
 
-    private final Executor installer =
-            Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-lite-subscriptions"));
+    private final Executor installer = new TaskQueue(JobKind.INSTALL_SUBSCRIPTIONS);
 
     LiteSubscriptionTable(LiteSubscriptions subscriptions) {
         super("liteSubscriptions");

@@ -5,8 +5,6 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -28,14 +26,13 @@ public final class ParkedRequests {
     static final int MAX_PARKED = 256;
 
     private final BooleanSupplier leads;
-    private final ScheduledExecutorService timer;
-    private final long deadlineMs;
+    private final Executor atDeadline;
     private final Queue<Parked> parked = new ArrayBlockingQueue<>(MAX_PARKED);
 
-    public ParkedRequests(BooleanSupplier leads, ScheduledExecutorService timer, long deadlineMs) {
+    /** @param atDeadline runs a task when a request has waited long enough */
+    public ParkedRequests(BooleanSupplier leads, Executor atDeadline) {
         this.leads = leads;
-        this.timer = timer;
-        this.deadlineMs = deadlineMs;
+        this.atDeadline = atDeadline;
     }
 
     /** Parks the requests that the processor rejects while this broker is not master. */
@@ -70,11 +67,7 @@ public final class ParkedRequests {
         if (!parked.offer(request)) {
             return false;
         }
-        try {
-            timer.schedule(request::expire, deadlineMs, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException stopping) {
-            request.expire();
-        }
+        atDeadline.execute(request::expire);
         // The promotion may have finished since the request was processed.
         if (leads.getAsBoolean()) {
             release();

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.jobs.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -104,7 +105,7 @@ final class AdminQueues implements RebuildPlan.Source {
         }
         QueueChanges.Page page = new QueueChanges.Page(QueueChanges.Cursor.NONE, true, states);
         return new QueueProtocol.States(
-                statusOfMaster().logBegin(), asOf, until, SlaveComparisons.NO_MARK, page, Optional.empty());
+                statusOfMaster().logBegin(), asOf, until, SlaveLedger.NO_MARK, page, Optional.empty());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.jobs.Job;
 import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.jobs.Wait;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -26,7 +26,7 @@ final class QueueFollower {
 
     private static final long RETRY_MS = 100;
     /** Below the time after which the master stops waiting for a silent slave. */
-    private static final long MAX_RETRY_MS = TimeUnit.NANOSECONDS.toMillis(SlaveComparisons.SILENCE_NANOS) / 2;
+    private static final long MAX_RETRY_MS = SlaveLedger.QUEUES_SILENCE_MS / 2;
 
     private static final long NO_TARGET = -1;
     /** A scan of this much of the commit log is cheaper than reading a batch's states again with admin requests. */
@@ -50,7 +50,7 @@ final class QueueFollower {
     /** The end of the log that a master which does not serve its queues had at first. */
     private long catchUpTarget = NO_TARGET;
 
-    private long comparedMark = SlaveComparisons.NO_MARK;
+    private long comparedMark = SlaveLedger.NO_MARK;
     private long repairRetryMs = RETRY_MS;
     private volatile long completed;
     private volatile boolean served;
@@ -182,7 +182,7 @@ final class QueueFollower {
         Pending now = pending;
         pending = null;
         maintenance.finishRebuild(job::isEnded);
-        // The master waits for a new mark: to admit this slave to the SyncStateSet, or to confirm a deletion.
+        // The master waits for a new mark: to let this slave join the SyncStateSet, or to confirm a deletion.
         boolean awaited = comparedMark != now.states().mark();
         // Only this scan finds a queue that came and went between two of the master's.
         if (awaited || now.request() > completed || scanner.isDue()) {
@@ -196,7 +196,7 @@ final class QueueFollower {
         if (unrepaired.isPresent()) {
             LOG.warn("agent: {}", unrepaired.get());
             problem = unrepaired.get();
-            comparedMark = SlaveComparisons.NO_MARK;
+            comparedMark = SlaveLedger.NO_MARK;
             return backOff();
         }
         boolean urgent = awaited || requested.get() > now.request();

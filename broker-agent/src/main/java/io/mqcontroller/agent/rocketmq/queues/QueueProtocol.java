@@ -26,7 +26,7 @@ final class QueueProtocol {
     /**
      * Requests the states that have changed.
      *
-     * @param comparedMark the {@linkplain SlaveComparisons mark} of the last states that the slave's queues equalled
+     * @param comparedMark the {@linkplain io.mqcontroller.agent.core.ledger.SlaveLedger#queueMark mark} of the last states that the slave's queues equalled
      * @param fresh whether the master must check its queues now, however many they are
      * @param deletions empty from an older agent
      */

@@ -1,16 +1,20 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.store.Deletions;
+import io.mqcontroller.agent.tables.SharedLedger;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
-/** Responds to the requests of slaves for the states and entries of the master's queues. All requests must come on one thread. */
+/** Responds to the requests of slaves for the states and entries of the master's queues. All requests must come in order, one at a time. */
 final class QueueServer {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
     private static final int MAX_STATES = 10_000;
@@ -20,24 +24,45 @@ final class QueueServer {
     private final DefaultMessageStore store;
     private final StoreQueues queues;
     private final QueueStartDispatcher dispatcher;
-    private final SlaveComparisons slaves;
+    private final SharedLedger slaves;
     private final QueueScanner scanner;
     private final QueueChanges changes =
             new QueueChanges(() -> ThreadLocalRandom.current().nextLong(), MAX_DELETED);
     /** Holds the rest of a scan whose reading has failed. */
     private Set<QueueId> unread = new HashSet<>();
 
-    private long mark = SlaveComparisons.NO_MARK;
+    /** For each mark that a deletion waits for, the position up to which the log must be dispatched before states may carry it. */
+    private final NavigableMap<Long, Long> marksAhead = new TreeMap<>();
+
+    private long reachedMark;
+    private long mark = SlaveLedger.NO_MARK;
     private long asOf;
     private long until;
 
-    QueueServer(
-            DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher, SlaveComparisons slaves) {
+    QueueServer(DefaultMessageStore store, StoreQueues queues, QueueStartDispatcher dispatcher, SharedLedger slaves) {
         this.store = store;
         this.queues = queues;
         this.dispatcher = dispatcher;
         this.slaves = slaves;
+        reachedMark = slaves.ask(SlaveLedger::queueMark);
         scanner = new QueueScanner(store::getConsumeQueueTable);
+    }
+
+    /**
+     * Returns a mark that only states carry which are read after this call, and cover the log up to this position. Earlier states would
+     * make a slave take the last deleted messages for new ones. For any thread.
+     */
+    synchronized long markAfter(long position) {
+        long next = slaves.ask(SlaveLedger::nextQueueMark);
+        marksAhead.put(next, position);
+        return next;
+    }
+
+    private synchronized long markAt(long dispatched) {
+        while (!marksAhead.isEmpty() && marksAhead.firstEntry().getValue() <= dispatched) {
+            reachedMark = marksAhead.pollFirstEntry().getKey();
+        }
+        return reachedMark;
     }
 
     QueueProtocol.Entries entries(QueueProtocol.EntriesRequest request) {
@@ -45,7 +70,7 @@ final class QueueServer {
     }
 
     QueueProtocol.States states(QueueProtocol.StatesRequest request) throws IOException {
-        if (request.fresh() || mark != slaves.mark() || scanner.isDue() || !unread.isEmpty()) {
+        if (request.fresh() || mark != markAt(store.getReputFromOffset()) || scanner.isDue() || !unread.isEmpty()) {
             readChanges();
         }
         // A slave must not follow queues that have missed entries.
@@ -61,8 +86,8 @@ final class QueueServer {
     }
 
     private void readChanges() throws IOException {
-        long markBefore = slaves.mark();
         long dispatched = store.getReputFromOffset();
+        long markBefore = markAt(dispatched);
         queues.awaitReadable(dispatcher.dispatchedEnd());
         scanner.scan(unread::add);
         for (QueueId id : unread) {

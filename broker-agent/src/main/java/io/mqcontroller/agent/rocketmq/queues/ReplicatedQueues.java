@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.queues;
 
 import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
 import io.mqcontroller.agent.rocketmq.compat.QueueRemovals;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
@@ -9,6 +10,7 @@ import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.Deletions;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.DataInput;
 import java.io.EOFException;
@@ -17,20 +19,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.apache.rocketmq.logging.org.slf4j.Logger;
-import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.store.CommitLogDispatcher;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
-import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -38,9 +33,6 @@ import org.rocksdb.RocksDBException;
  * sits among the store's dispatchers, where {@link #of} finds it.
  */
 public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatcher, NettyRequestProcessor {
-    private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long POLL_NANOS = 2_000_000;
-
     private final DefaultMessageStore store;
     private final QueueHost host;
     private final Deletions deletions;
@@ -52,17 +44,17 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     private final KeyIndexCatchUp keyIndex;
     private final RecoveryGap gap;
     private final boolean supported;
-    private final SlaveComparisons slaves =
-            new SlaveComparisons(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2), System::nanoTime);
+    private final SharedLedger slaves;
 
     /** Null unless the store is master. */
     private volatile QueueServer server;
     /** Null unless the store is slave. */
     private volatile QueueFollower follower;
 
-    private ReplicatedQueues(DefaultMessageStore store, QueueHost host) {
+    private ReplicatedQueues(DefaultMessageStore store, QueueHost host, SharedLedger slaves) {
         this.store = store;
         this.host = host;
+        this.slaves = slaves;
         try {
             deletions =
                     new Deletions(Path.of(store.getMessageStoreConfig().getStorePathRootDir()), store::getMaxPhyOffset);
@@ -82,8 +74,8 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
     }
 
     /** To be called after the topics are loaded, and before the store is. */
-    public static void addTo(DefaultMessageStore store, QueueHost host) {
-        ReplicatedQueues added = new ReplicatedQueues(store, host);
+    public static void addTo(DefaultMessageStore store, QueueHost host, SharedLedger slaves) {
+        ReplicatedQueues added = new ReplicatedQueues(store, host, slaves);
         try {
             UnusedLogFiles.delete(
                     store.getMessageStoreConfig(),
@@ -193,15 +185,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         queues.awaitReadable(dispatcher.dispatchedEnd());
         deletions.limitTo(store.getMaxPhyOffset());
         lacking.clear();
-        slaves.invalidate();
         server = new QueueServer(store, queues, dispatcher, slaves);
-    }
-
-    @Override
-    public void expect(Set<Long> keptSlaves) {
-        if (supported) {
-            slaves.expect(keptSlaves);
-        }
     }
 
     @Override
@@ -250,42 +234,17 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
         return now != null && now != earlier && now.problem().isEmpty();
     }
 
-    /** A slave joins only after it has found its queues equal to these: an unfit member is elected if there is no other. */
-    @Override
-    public boolean admits(Slave slave) {
-        return !slaves.isComparing(slave.brokerId(), slave.connection()) || slave.member();
-    }
-
-    /**
-     * Blocks until the deletions so far are on the disk, and the slaves in the SyncStateSet have followed all changes of queues. Returns
-     * whether they did in time.
-     */
-    public boolean awaitSlaves(long timeoutMs) {
-        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        try {
-            deletions.sync();
-        } catch (IOException e) {
-            LOG.warn("agent: a deletion could not be recorded; check the disk: {}", e.toString());
+    /** Blocks until the deletions so far are on the disk. Returns the mark from which on a slave has followed all changes of queues. */
+    public long storeDeletions() throws IOException {
+        deletions.sync();
+        if (!supported) {
+            return SlaveLedger.NO_MARK;
         }
-        // Earlier states would make a slave take the last deleted messages for new ones.
-        long deletedAt = deletions.highestPosition();
-        if (!awaitWhile(() -> store.getReputFromOffset() < deletedAt, deadlineNanos)) {
-            return false;
-        }
-        long mark = slaves.nextMark();
-        return awaitWhile(
-                () -> slaves.anyLags(((AutoSwitchHAService) store.getHaService()).getSyncStateSet(), mark),
-                deadlineNanos);
-    }
-
-    private boolean awaitWhile(BooleanSupplier waiting, long deadlineNanos) {
-        while (server != null && waiting.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNanos > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return true;
+        QueueServer serving = server;
+        // During a role change, only the next server's states carry the mark.
+        return serving == null
+                ? slaves.ask(SlaveLedger::nextQueueMark)
+                : serving.markAfter(deletions.highestPosition());
     }
 
     /** No rebuild runs meanwhile. */
@@ -349,7 +308,7 @@ public final class ReplicatedQueues implements ReplicatedState, CommitLogDispatc
                     request.deletions()
                             .map(QueueProtocol.DeletionsRequest::lacking)
                             .orElse(Map.of()));
-            slaves.onReport(request.brokerId(), request.comparedMark());
+            slaves.tell(ledger -> ledger.onQueuesCompared(request.brokerId(), request.comparedMark()));
             maintenance.openAll();
             response = requireMaster(serving).states(request)::write;
         }

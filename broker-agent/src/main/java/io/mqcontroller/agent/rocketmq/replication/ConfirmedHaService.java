@@ -23,7 +23,6 @@ import io.mqcontroller.agent.rocketmq.log.SavedRanges;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
-import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.runtime.WorkMonitor;
 import io.mqcontroller.agent.truncation.AckWatermark;
 import java.io.IOException;
@@ -64,7 +63,6 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
     private static final long FORMER_MEMBERS = -2;
 
     private final Runnable progressed;
-    private final Withholding withholding;
     private volatile long brokerId;
 
     private volatile ReplicatedState states = ReplicatedState.NONE;
@@ -103,7 +101,6 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         this.topics = topics;
         this.inSyncStateSet = inSyncStateSet;
         this.progressed = progressed;
-        withholding = new Withholding(() -> rule.withholds(), progressed, Clock::monotonicMs);
         this.replicaLogs = replicaLogs;
     }
 
@@ -515,10 +512,6 @@ public final class ConfirmedHaService extends AutoSwitchHAService {
         // Before the check, because the set may shrink meanwhile.
         long ofMembers = super.computeConfirmOffset();
         return rule.withholds() ? getDefaultMessageStore().getConfirmOffsetDirectly() : ofMembers;
-    }
-
-    public Withholding withholding() {
-        return withholding;
     }
 
     /**

@@ -10,13 +10,15 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.rocketmq.log.SkippedMessageDispatcher;
 import io.mqcontroller.agent.rocketmq.queues.QueueHost;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.tables.SharedLedger;
 import org.apache.rocketmq.store.DefaultMessageStore;
 
 /** Puts the agent's parts into a store that is not loaded yet. */
 public final class StoreSetup {
     private StoreSetup() {}
 
-    public static void apply(DefaultMessageStore store, ConfirmedHaService replication, QueueHost host) {
+    public static void apply(
+            DefaultMessageStore store, ConfirmedHaService replication, QueueHost host, SharedLedger slaves) {
         StoreInternals.replaceReplication(store, replication);
         FileQueueStore.addTo(store);
         DispatcherLoop.addTo(store);
@@ -27,7 +29,7 @@ public final class StoreSetup {
         }
         CompactedTopics.addTo(store, host);
         // Each goes to the front of the list, so the skipped message reaches the other two in the order of the log.
-        ReplicatedQueues.addTo(store, host);
+        ReplicatedQueues.addTo(store, host, slaves);
         SkippedMessageDispatcher.addTo(store);
         store.getDispatcherList().addFirst(new TornTailRepair(store));
     }

@@ -16,9 +16,6 @@ public interface ReplicatedState {
     /** For a kind that is switched off. */
     ReplicatedState NONE = new ReplicatedState() {};
 
-    /** A slave that is connected to this master. A new connection is another object. */
-    record Slave(long brokerId, Object connection, boolean member, boolean learner) {}
-
     /** Begins each role change. Does not block. */
     default void leaveRole() {}
 
@@ -60,16 +57,6 @@ public interface ReplicatedState {
         return Optional.empty();
     }
 
-    /** Whether the slave may count for the SyncStateSet. Does not block. */
-    default boolean admits(Slave slave) {
-        return true;
-    }
-
     /** Begins a switchover, after the last write: slaves are to have the state as it is now. Does not block. */
     default void handOver() {}
-
-    /** Whether the slave has the state of the last {@link #handOver}. Does not block. */
-    default boolean isHandedOverTo(long brokerId) {
-        return true;
-    }
 }

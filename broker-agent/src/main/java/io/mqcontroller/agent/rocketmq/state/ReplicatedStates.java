@@ -18,6 +18,8 @@ public final class ReplicatedStates implements ReplicatedState {
 
     /** Lists the kinds in the order of their dependencies. */
     public enum Kind {
+        /** What a master knows of its slaves. The other kinds report to it. */
+        LEDGER,
         /** Topics, subscription groups, consumer offsets and the other broker metadata. */
         TABLES,
         /** The type of a consume queue follows from its topic. */
@@ -113,19 +115,8 @@ public final class ReplicatedStates implements ReplicatedState {
                 .findFirst();
     }
 
-    /** The tables come last, because their changes wait for a slave from its admission on. */
-    @Override
-    public boolean admits(Slave slave) {
-        return backward.stream().allMatch(state -> state.admits(slave));
-    }
-
     @Override
     public void handOver() {
         backward.forEach(ReplicatedState::handOver);
-    }
-
-    @Override
-    public boolean isHandedOverTo(long brokerId) {
-        return forward.stream().allMatch(state -> state.isHandedOverTo(brokerId));
     }
 }

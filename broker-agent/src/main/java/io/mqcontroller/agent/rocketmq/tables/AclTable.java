@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.auth.authentication.model.Subject;
 import org.apache.rocketmq.auth.authorization.factory.AuthorizationFactory;
 import org.apache.rocketmq.auth.authorization.provider.AuthorizationMetadataProvider;
@@ -55,7 +56,7 @@ final class AclTable extends AuthTable<AclInfo> {
     }
 
     @Override
-    public Optional<Map<String, AclInfo>> fetch(MasterClient master) throws Exception {
+    public CompletableFuture<Optional<Map<String, AclInfo>>> fetch(MasterRequests master) {
         return list(master, RequestCode.AUTH_LIST_ACL, new ListAclsRequestHeader(), AclInfo.class);
     }
 }

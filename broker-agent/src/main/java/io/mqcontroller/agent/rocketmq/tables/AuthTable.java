@@ -1,17 +1,17 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.rocketmq.peers.Peer;
 import io.mqcontroller.agent.tables.Table;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.logging.org.slf4j.Logger;
 import org.apache.rocketmq.logging.org.slf4j.LoggerFactory;
 import org.apache.rocketmq.remoting.CommandCustomHeader;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -43,19 +43,20 @@ abstract class AuthTable<V> implements StockTable<V> {
     }
 
     /** Empty if the master rejects the request, as one without a provider does. That must not make its slave unfit. */
-    Optional<Map<String, V>> list(MasterClient master, int code, CommandCustomHeader header, Class<V> type)
-            throws IOException, InterruptedException {
-        try {
-            byte[] body = master.fetch(code, header);
-            rejected = false;
-            return Optional.of(byKey(body.length == 0 ? null : RemotingSerializable.decodeList(body, type)));
-        } catch (Peer.RejectedException e) {
+    CompletableFuture<Optional<Map<String, V>>> list(
+            MasterRequests master, int code, CommandCustomHeader header, Class<V> type) {
+        return master.send(code, header, response -> {
+            boolean rejectedBefore = rejected;
+            rejected = response.getCode() != ResponseCode.SUCCESS;
             if (!rejected) {
-                LOG.warn("agent: not replicated from {}: {}: {}", master.address(), name(), e.remark());
+                byte[] body = master.bodyOf(response);
+                return Optional.of(byKey(body.length == 0 ? null : RemotingSerializable.decodeList(body, type)));
             }
-            rejected = true;
+            if (!rejectedBefore) {
+                LOG.warn("agent: not replicated from {}: {}: {}", master.address(), name(), response.getRemark());
+            }
             return Optional.empty();
-        }
+        });
     }
 
     @Override

@@ -1,16 +1,18 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.jobs.TaskQueue;
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.ParkedRequests;
-import io.mqcontroller.agent.rocketmq.peers.SpareThreads;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.runtime.AgentRequest;
-import io.mqcontroller.agent.runtime.BrokerAgent;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.SyncedCopies;
-import io.mqcontroller.agent.tables.SlaveRoster;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableReplica;
@@ -18,13 +20,11 @@ import io.mqcontroller.agent.tables.TableWarmUp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -37,37 +37,26 @@ import org.apache.rocketmq.store.hook.PutMessageHook;
 /** The tables beside a broker's log: a slave copies them from its master, a master sends them to its slaves. */
 public final class BrokerTables implements ReplicatedState {
     private static final Logger LOG = LoggerFactory.getLogger("RocketmqBroker");
-    private static final long FLUSH_PERIOD_MS = 250;
-    /** Leaves time for the removal of a hung slave, and for a slave on a busy machine. */
-    private static final long CHANGE_WITHIN_MS = 10_000;
-
-    /** A follower, its request to the master, and the request that it has left with the previous master. */
-    private static final int THREADS_PER_TABLE = 3;
-
-    /** For the agent's other loops, and those that replace them at a role change. */
-    private static final int OTHER_THREADS = 14;
-
     private static final String BEHIND = "its topic and subscription tables are behind";
 
     private final BrokerController broker;
     private final OffsetTable offsets;
     private final DurableTopics durableTopics;
-    private final ScheduledThreadPoolExecutor answers;
+    private final Peers peers;
+    private final JobScope jobs = new JobScope();
+    private final TaskQueue restores = new TaskQueue(JobKind.RESTORE_OFFSETS);
     private final ChangesServer server;
     private final ParkedRequests parked;
     private final Supplier<BooleanSupplier> compareQueues;
     private final BiConsumer<String, Runnable> whenAccepted;
     private final BooleanSupplier leads;
-    private final SlaveRoster slaves;
+    private final SharedLedger slaves;
     private final List<ReplicatedTable> tables = new CopyOnWriteArrayList<>();
     private final ReplicatedTable topics;
-    private final FollowerLoop flushes =
-            new FollowerLoop("mqagent-flush-tables", "the flush of broker metadata", 1_000);
     private volatile MetadataSync copy;
 
     /**
      * @param leads whether this broker is master
-     * @param members the replicas that a message waits for with all-ack
      * @param compareQueues starts a comparison of a slave's queues with the master's; its result tells whether that has finished
      * @param whenAccepted runs a task once the commit log may follow the master at this address
      */
@@ -75,18 +64,19 @@ public final class BrokerTables implements ReplicatedState {
             BrokerController broker,
             SyncedCopies files,
             BooleanSupplier leads,
-            Supplier<Set<Long>> members,
+            SharedLedger slaves,
+            Peers peers,
             Supplier<BooleanSupplier> compareQueues,
             BiConsumer<String, Runnable> whenAccepted) {
         this.whenAccepted = whenAccepted;
         this.compareQueues = compareQueues;
         this.broker = broker;
-        answers = new ScheduledThreadPoolExecutor(1, BrokerAgent.daemons("mqagent-tables"));
+        this.slaves = slaves;
+        this.peers = peers;
         offsets = new OffsetTable(broker.getConsumerOffsetManager());
         this.leads = leads;
-        parked = new ParkedRequests(leads, answers, ParkedRequests.DEADLINE_MS);
-        slaves = new SlaveRoster(members, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        server = new ChangesServer(broker, offsets, slaves, leads, answers);
+        parked = new ParkedRequests(leads, JobKind.SERVE_PARKED.after(ParkedRequests.DEADLINE_MS));
+        server = new ChangesServer(broker, offsets, slaves, leads, jobs.add(JobKind.SERVE_OFFSETS));
         topics = replicate(new TopicTable(broker, files));
         replicate(new MappingTable(broker, files));
         replicate(new GroupTable(broker, files));
@@ -95,14 +85,14 @@ public final class BrokerTables implements ReplicatedState {
         AuthTable.of(broker.getAuthConfig()).forEach(this::replicate);
         durableTopics = new DurableTopics(broker.getTopicConfigManager(), topics);
         // The journals keep what a failed flush has not written.
-        flushes.start(this::flush, failure -> {});
-        SpareThreads.run("mqagent-warm-up-tables", this::warmUp);
+        jobs.add(JobKind.FLUSH_TABLES).repeat(this::flush);
+        JobKind.WARM_UP.execute(BrokerTables::warmUp);
     }
 
-    private void warmUp() {
+    private static void warmUp() {
         try {
-            TableWarmUp.run(answers);
-        } catch (Exception e) {
+            TableWarmUp.run();
+        } catch (IOException e) {
             LOG.info(
                     "agent: the warm-up of tables ended early, so the first role change may be slower: {}",
                     e.toString());
@@ -118,6 +108,7 @@ public final class BrokerTables implements ReplicatedState {
                     new TableFeed.Context(
                             slaves,
                             () -> broker.getMessageStore().getStateMachineVersion(),
+                            () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),
                             warning -> LOG.warn("agent: {}", warning)));
             tables.add(added);
             return added;
@@ -129,30 +120,37 @@ public final class BrokerTables implements ReplicatedState {
         }
     }
 
-    private long flush() throws Exception {
+    private void flush() throws IOException {
         for (ReplicatedTable table : tables) {
             table.flushIfDue();
         }
-        return FLUSH_PERIOD_MS;
     }
 
     /** Serves the tables to slaves at a port; they ask at the broker's ports for clients. */
     public void serveAt(RemotingServer port) {
-        answers.prestartCoreThread();
-        SpareThreads.keep(THREADS_PER_TABLE * tables.size() + OTHER_THREADS);
-        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), parked.around(server, answers), null);
+        port.registerProcessor(AgentRequest.METADATA_CHANGES.code(), parked.around(server, JobKind.SERVE_PARKED), null);
         GroupIdentity group = GroupIdentity.of(broker.getBrokerConfig());
         port.registerProcessor(
                 AgentRequest.TABLE_ENTRIES.code(),
-                group.guard(parked.around(new TableServer(tables, slaves, leads), answers)),
+                group.guard(parked.around(new TableServer(tables, slaves, leads), JobKind.SERVE_PARKED)),
                 null);
         port.registerProcessor(
                 AgentRequest.RESTORE_OFFSETS.code(),
                 group.guard(new OffsetRestore(
                         broker, () -> leads.getAsBoolean() && !topics.replica().isVerified())),
-                answers);
-        port.registerRPCHook(new ConfirmationHook(
-                tables, () -> broker.getMessageStoreConfig().isAllAckInSyncStateSet(), CHANGE_WITHIN_MS));
+                restores);
+    }
+
+    /** The feeds of these tables; none unless this broker is master. */
+    public List<TableFeed> feedsOf(Set<String> names) {
+        return tables.stream()
+                .filter(table -> names.contains(table.name()))
+                .flatMap(table -> table.feed().stream())
+                .toList();
+    }
+
+    public SharedLedger slaves() {
+        return slaves;
     }
 
     public boolean leads() {
@@ -162,18 +160,6 @@ public final class BrokerTables implements ReplicatedState {
     /** Holds the requests of slaves that arrive before this broker's promotion has finished. */
     public ParkedRequests parkedRequests() {
         return parked;
-    }
-
-    @Override
-    public void expect(Set<Long> keptSlaves) {
-        List<String> names = new ArrayList<>();
-        for (ReplicatedTable table : tables) {
-            names.add(table.name());
-        }
-        for (long slave : keptSlaves) {
-            // Until its first request it would pass for an older agent, for which no change waits.
-            slaves.onRequest(slave, names);
-        }
     }
 
     @Override
@@ -189,8 +175,9 @@ public final class BrokerTables implements ReplicatedState {
     @Override
     public synchronized void beforeFollow(SlaveRole role) {
         endCopy(role.masterAddress());
-        MetadataSync next =
-                new MetadataSync(new MasterClient(broker, role.masterAddress()), tables, offsets, compareQueues);
+        MasterRequests master =
+                new MasterRequests(peers, GroupIdentity.of(broker.getBrokerConfig()), role.masterAddress());
+        MetadataSync next = new MetadataSync(broker, master, role.brokerId(), tables, offsets, compareQueues);
         copy = next;
         offsets.resets().hold();
         whenAccepted.accept(role.masterAddress(), next::start);
@@ -301,79 +288,19 @@ public final class BrokerTables implements ReplicatedState {
 
     @Override
     public void handOver() {
-        for (TableFeed feed : feeds()) {
-            feed.handOver();
-        }
-        server.handOver();
-    }
-
-    /** A slave without an agent like this one is not waited for. */
-    @Override
-    public boolean isHandedOverTo(long brokerId) {
-        boolean has = server.has(brokerId);
-        for (TableFeed feed : feeds()) {
-            has &= feed.hasHandOver(brokerId);
-        }
-        return has;
-    }
-
-    /** How long this slave has lacked a change that a client has waited for. Does not block. */
-    public long lagMs(long brokerId) {
-        long lagMs = 0;
-        for (TableFeed feed : feeds()) {
-            lagMs = Math.max(lagMs, feed.lagMs(brokerId));
-        }
-        return lagMs;
-    }
-
-    /** Confirms the changes that have waited only for a former member. Does not block. */
-    public void onMembersChanged() {
-        for (TableFeed feed : feeds()) {
-            feed.recheck();
-        }
-    }
-
-    /** A slave may join if it has every confirmed change. Later changes wait for it. */
-    @Override
-    public boolean admits(Slave slave) {
-        long brokerId = slave.brokerId();
-        slaves.onConnected(brokerId, slave.connection());
-        if (slave.learner() || slave.member()) {
-            return true;
-        }
-        for (TableFeed feed : feeds()) {
-            if (!feed.keepsUp(brokerId)) {
-                return false;
-            }
-        }
-        // In this order, so that no change is confirmed without the slave after the check.
-        slaves.onAdmission(brokerId);
-        for (TableFeed feed : feeds()) {
-            if (!feed.hasPromised(brokerId)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Its callers use loops: the JVM would link each lambda during the first promotion, on the agent's thread. */
-    private List<TableFeed> feeds() {
-        List<TableFeed> feeds = new ArrayList<>();
+        long number = slaves.ask(SlaveLedger::beginHandOver);
         for (ReplicatedTable table : tables) {
-            Optional<TableFeed> feed = table.feed();
-            if (feed.isPresent()) {
-                feeds.add(feed.get());
-            }
+            table.feed().ifPresent(feed -> feed.handOver(number));
         }
-        return feeds;
+        server.onHandOver();
     }
 
     public synchronized void close() {
         if (copy != null) {
             copy.end();
         }
-        answers.shutdownNow();
-        flushes.end();
+        jobs.end();
+        restores.shutdownNow();
         for (ReplicatedTable table : tables) {
             try {
                 table.close();
@@ -382,8 +309,6 @@ public final class BrokerTables implements ReplicatedState {
                         "agent: {} could not be flushed; the next start reads its journal: {}",
                         table.name(),
                         e.toString());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
             }
         }
     }

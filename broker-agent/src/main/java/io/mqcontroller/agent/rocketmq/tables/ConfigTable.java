@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.apache.rocketmq.common.ConfigManager;
 import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.jspecify.annotations.NullMarked;
@@ -44,9 +45,10 @@ abstract class ConfigTable<V> implements StockTable<V> {
     }
 
     /** For a table that always has RocketMQ's own entries. */
-    Optional<Map<String, V>> requireSome(@Nullable Map<String, V> theirs, MasterClient master) throws IOException {
+    Optional<Map<String, V>> requireSome(@Nullable Map<String, V> theirs, MasterRequests master) {
         if (theirs == null || theirs.isEmpty()) {
-            throw new IOException(master.address() + " returned no " + name + "; the local ones are kept");
+            throw new CompletionException(
+                    new IOException(master.address() + " returned no " + name + "; the local ones are kept"));
         }
         return Optional.of(theirs);
     }

@@ -46,7 +46,7 @@ final class DurableTopics implements PutMessageHook {
             return;
         }
         TopicConfig written = ConfigStorage.write(topics, topic);
-        feed.get().store(topic);
+        feed.get().storeNow(topic);
         if (written != null) {
             synced.put(topic, written);
         }

@@ -5,9 +5,11 @@ import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.remoting.protocol.DataVersion;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.jspecify.annotations.NullMarked;
@@ -44,8 +46,8 @@ final class GroupTable extends ConfigTable<SubscriptionGroupConfig> {
     }
 
     @Override
-    public Optional<Map<String, SubscriptionGroupConfig>> fetch(MasterClient master) throws Exception {
-        return requireSome(whole.fetch(master).subscriptionGroupTable, master);
+    public CompletableFuture<Optional<Map<String, SubscriptionGroupConfig>>> fetch(MasterRequests master) {
+        return whole.fetch(master).thenApply(all -> requireSome(all.subscriptionGroupTable, master));
     }
 
     @Override
@@ -57,5 +59,6 @@ final class GroupTable extends ConfigTable<SubscriptionGroupConfig> {
     public static final class Content {
         public Map<String, SubscriptionGroupConfig> subscriptionGroupTable = new HashMap<>();
         public Map<String, Map<String, Integer>> forbiddenTable = new HashMap<>();
+        public DataVersion dataVersion = new DataVersion();
     }
 }

@@ -3,6 +3,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.topic.TopicQueueMappingManager;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -39,7 +40,7 @@ final class MappingTable extends ConfigTable<TopicQueueMappingDetail> {
     }
 
     @Override
-    public Optional<Map<String, TopicQueueMappingDetail>> fetch(MasterClient master) throws Exception {
-        return Optional.ofNullable(whole.fetch(master).getTopicQueueMappingDetailMap());
+    public CompletableFuture<Optional<Map<String, TopicQueueMappingDetail>>> fetch(MasterRequests master) {
+        return whole.fetch(master).thenApply(all -> Optional.ofNullable(all.getTopicQueueMappingDetailMap()));
     }
 }

@@ -1,7 +1,15 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.rocketmq.peers.FollowerLoop;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.tables.Follower;
+import io.mqcontroller.agent.tables.OffsetFollower;
 import io.mqcontroller.agent.tables.RoleTerm;
+import io.mqcontroller.agent.tables.TableFollower;
+import io.mqcontroller.agent.tables.TableReplica;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +17,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
 import org.jspecify.annotations.NullMarked;
@@ -20,65 +31,100 @@ import org.jspecify.annotations.NullMarked;
 /** Starts and ends the followers of all tables of one master, and sums up their state. */
 @NullMarked
 final class MetadataSync implements OffsetFollower.OtherTables {
-    private static final long TIMER_METRICS_PERIOD_MS = 10_000;
     private static final long TIMER_METRICS_AFTER_MS = 1_000;
 
-    private final MasterClient master;
+    private final MasterRequests master;
+    private final ArrivingLog log;
+    private final JobScope jobs = new JobScope();
+    private final List<Runnable> starts = new ArrayList<>();
+    private final List<SyncFailures> failures = new ArrayList<>();
     private final Map<String, TableFollower> tables = new LinkedHashMap<>();
     private final TableFollower topics;
     private final TableFollower groups;
     private final TopicRefresh topicRefresh;
-    private final OffsetFollower offsets;
+    private final OffsetFollower<ProgressTables.Reading> offsets;
     private final ProgressTables progress;
-    private final FollowerLoop timerMetrics;
+    private final Job timerMetrics;
     private final RoleTerm term = new RoleTerm();
     private final Supplier<BooleanSupplier> compareQueues;
     private String versions = "";
     private CompletableFuture<Void> topicsAndGroups = new CompletableFuture<>();
 
     MetadataSync(
-            MasterClient master,
+            BrokerController broker,
+            MasterRequests master,
+            long slaveId,
             List<ReplicatedTable> replicated,
             OffsetTable offsetTable,
             Supplier<BooleanSupplier> compareQueues) {
         this.master = master;
         this.compareQueues = compareQueues;
-        List<String> names = replicated.stream().map(ReplicatedTable::name).toList();
-        replicated.forEach(table -> tables.put(table.name(), new TableFollower(table.replica(), master, names)));
+        log = new ArrivingLog(broker, master.address());
+        progress = new ProgressTables(broker);
+        timerMetrics = jobs.add(JobKind.COPY_TIMER_METRICS, "from " + master.address());
+        offsets = follow(
+                JobKind.COPY_OFFSETS,
+                "",
+                (wake, onCurrent) -> new OffsetFollower<>(
+                        new MasterOffsets(master, slaveId, progress),
+                        new SlaveOffsets(offsetTable, progress),
+                        this,
+                        log,
+                        Clock::monotonicMs,
+                        onCurrent));
+        TableFollower.Slave slave = new TableFollower.Slave(
+                slaveId, replicated.stream().map(ReplicatedTable::name).toList(), log, Clock::monotonicMs);
+        for (ReplicatedTable table : replicated) {
+            TableReplica replica = table.replica();
+            tables.put(
+                    table.name(),
+                    follow(
+                            table.isStored() ? JobKind.COPY_STORED_TABLE : JobKind.COPY_MEMORY_TABLE,
+                            "of " + table.name() + " ",
+                            (wake, onCurrent) -> new TableFollower(
+                                    replica, new MasterTable(master, replica.table()), slave, wake, onCurrent)));
+        }
         topics = Objects.requireNonNull(tables.get("topics"));
         groups = Objects.requireNonNull(tables.get("subscriptionGroup"));
         topicRefresh = new TopicRefresh(master, topics);
-        progress = new ProgressTables(master.broker());
-        timerMetrics = new FollowerLoop(
-                "mqagent-copy-timer-metrics",
-                "the replication of timer metrics from " + master.address(),
-                TIMER_METRICS_PERIOD_MS);
-        offsets = new OffsetFollower(master, offsetTable, progress, this);
+    }
+
+    /** Gives a follower a job and a record of its failures. */
+    private <F extends Follower> F follow(JobKind kind, String subject, BiFunction<Runnable, LongConsumer, F> maker) {
+        SyncFailures own = new SyncFailures(master.address(), Clock.monotonicMs());
+        Job job = jobs.add(kind, subject + "from " + master.address()).onFailure(own::onFailure);
+        F follower = maker.apply(job::wake, own::onSuccess);
+        failures.add(own);
+        starts.add(() -> job.startAsync(0, new FollowerRound(follower, kind)));
+        return follower;
     }
 
     void start() {
-        tables.values().forEach(TableFollower::start);
-        offsets.start();
+        starts.forEach(Runnable::run);
         if (progress.hasTimers()) {
             // A slave can take over without these statistics.
-            timerMetrics.startAfter(TIMER_METRICS_AFTER_MS, this::copyTimerMetrics, failure -> {});
+            timerMetrics.startAsync(TIMER_METRICS_AFTER_MS, this::copyTimerMetrics);
         }
     }
 
-    private long copyTimerMetrics() throws Exception {
-        var metrics = progress.timerMetricsOf(master.address());
-        term.change(() -> progress.takeTimerMetrics(metrics));
-        return TIMER_METRICS_PERIOD_MS;
+    private CompletionStage<Long> copyTimerMetrics() {
+        return ProgressTables.timerMetricsOf(master)
+                .thenApplyAsync(
+                        metrics -> {
+                            term.change(() -> progress.takeTimerMetrics(metrics));
+                            return JobKind.COPY_TIMER_METRICS.periodMs();
+                        },
+                        JobKind.COPY_TIMER_METRICS);
     }
 
     /** Nothing is changed after the return. */
     void end() {
+        jobs.end();
         for (TableFollower table : tables.values()) {
             table.end();
         }
         topicRefresh.close();
         offsets.end();
-        timerMetrics.end();
         term.end();
     }
 
@@ -100,25 +146,19 @@ final class MetadataSync implements OffsetFollower.OtherTables {
 
     /** Whether the master has metadata that would be missed here. */
     boolean isBehind() {
-        Optional<Long> replicatedAtMs = master.replicatedAtMs();
+        Optional<Long> replicatedAtMs = log.replicatedAtMs();
         return !complete()
                 || topicRefresh.hasMissed()
-                || failures().anyMatch(table -> table.isOutdated(replicatedAtMs));
+                || failures.stream().anyMatch(table -> table.isOutdated(replicatedAtMs));
     }
 
     Optional<SyncFailures.Cause> failure() {
-        return failures().flatMap(table -> table.cause().stream()).findFirst();
-    }
-
-    private Stream<SyncFailures> failures() {
-        return Stream.concat(
-                Stream.of(offsets.failures()), tables.values().stream().map(TableFollower::failures));
+        return failures.stream().flatMap(table -> table.cause().stream()).findFirst();
     }
 
     /** See {@link TopicRefresh#refresh}. */
     boolean refreshTopics(Set<String> names, long position) {
-        return topicRefresh.refresh(
-                names, position, master.broker().getMessageStore().getMaxPhyOffset());
+        return topicRefresh.refresh(names, position, log.end());
     }
 
     void fetchAllOffsetsAgain() {

@@ -1,18 +1,17 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
 import io.mqcontroller.agent.tables.ChangesReply;
 import io.mqcontroller.agent.tables.OffsetChanges;
 import io.mqcontroller.agent.tables.Revision;
 import io.netty.channel.ChannelHandlerContext;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
@@ -32,19 +31,19 @@ record OffsetRestore(BrokerController broker, BooleanSupplier mayHaveLost) imple
     private static final int PAIRS_PER_REQUEST = 2_000;
 
     /** Returns the pairs of topic and group that the master has afterwards. */
-    static Set<String> offer(MasterClient master, Map<String, Map<Integer, Long>> missing)
-            throws IOException, InterruptedException {
-        Set<String> taken = new HashSet<>();
+    static CompletableFuture<Set<String>> offer(MasterRequests master, Map<String, Map<Integer, Long>> missing) {
+        CompletableFuture<Set<String>> taken = CompletableFuture.completedFuture(new HashSet<>());
         List<String> pairs = List.copyOf(missing.keySet());
         for (int from = 0; from < pairs.size(); from += PAIRS_PER_REQUEST) {
             Map<String, Map<Integer, Long>> part = new HashMap<>();
             pairs.subList(from, Math.min(pairs.size(), from + PAIRS_PER_REQUEST))
                     .forEach(pair -> part.put(pair, missing.get(pair)));
-            RemotingCommand response = master.call(AgentRequest.RESTORE_OFFSETS, encode(part));
-            if (AgentRequestAuthorization.mayLackAgent(response.getCode())) {
-                break;
-            }
-            taken.addAll(decode(Peer.bodyOf(master.address(), response)).keySet());
+            taken = taken.thenCompose(before -> master.call(AgentRequest.RESTORE_OFFSETS, encode(part), response -> {
+                if (!Peers.lacksSupport(response)) {
+                    before.addAll(decode(master.bodyOf(response)).keySet());
+                }
+                return before;
+            }));
         }
         return taken;
     }

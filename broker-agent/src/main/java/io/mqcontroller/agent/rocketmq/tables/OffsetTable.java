@@ -111,6 +111,10 @@ final class OffsetTable {
         }
     }
 
+    void persist() {
+        offsets.persist();
+    }
+
     /** Sets the offsets of all groups in a queue to 0. */
     void rewind(String topic, int queue) {
         String prefix = topic + SEPARATOR;

@@ -1,11 +1,16 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.schedule.DelayOffsetSerializeWrapper;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
-import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerMetrics;
@@ -21,8 +26,10 @@ final class ProgressTables {
     /** Says how far the master was with delayed and timed messages. */
     record Reading(String delays, Optional<TimerCheckpoint> timers) {}
 
-    Reading readFrom(String master) throws Exception {
-        return new Reading(delayOffsetsOf(master), hasTimers() ? timerCheckpointOf(master) : Optional.empty());
+    /** For a master that does not send its progress with the offsets. */
+    CompletableFuture<Reading> fetchFrom(MasterRequests master) {
+        return delayOffsetsOf(master)
+                .thenCompose(delays -> timerCheckpointOf(master).thenApply(timers -> new Reading(delays, timers)));
     }
 
     Reading readFrom(MasterProgress theirs) {
@@ -42,12 +49,14 @@ final class ProgressTables {
         }
     }
 
-    private String delayOffsetsOf(String master) throws Exception {
-        String theirs = broker.getBrokerOuterAPI().getAllDelayOffset(master);
-        if (theirs == null || theirs.isBlank()) {
-            throw new IllegalStateException(master + " returned no delay offsets; the local ones are kept");
-        }
-        return theirs;
+    private static CompletableFuture<String> delayOffsetsOf(MasterRequests master) {
+        return master.fetch(RequestCode.GET_ALL_DELAY_OFFSET, body -> {
+            String theirs = new String(body, StandardCharsets.UTF_8);
+            if (theirs.isBlank()) {
+                throw new IOException(master.address() + " returned no delay offsets; the local ones are kept");
+            }
+            return theirs;
+        });
     }
 
     /** RocketMQ's own loading keeps the offset of a level that the master has not begun to deliver. */
@@ -61,12 +70,17 @@ final class ProgressTables {
         }
     }
 
-    private Optional<TimerCheckpoint> timerCheckpointOf(String master) throws Exception {
-        try {
-            return Optional.of(broker.getBrokerOuterAPI().getTimerCheckPoint(master));
-        } catch (MQBrokerException hasNoTimers) {
-            return Optional.empty();
+    /** A master without timers rejects the request. */
+    private CompletableFuture<Optional<TimerCheckpoint>> timerCheckpointOf(MasterRequests master) {
+        if (!hasTimers()) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
+        return master.send(
+                RequestCode.GET_TIMER_CHECK_POINT,
+                null,
+                response -> response.getCode() == ResponseCode.SUCCESS
+                        ? Optional.of(TimerCheckpoint.decode(ByteBuffer.wrap(response.getBody())))
+                        : Optional.empty());
     }
 
     private void takeTimerCheckpoint(TimerCheckpoint theirs) {
@@ -90,8 +104,10 @@ final class ProgressTables {
                 && broker.getMessageStore().getTimerMessageStore() != null;
     }
 
-    TimerMetrics.TimerMetricsSerializeWrapper timerMetricsOf(String master) throws Exception {
-        return broker.getBrokerOuterAPI().getTimerMetrics(master);
+    static CompletableFuture<TimerMetrics.TimerMetricsSerializeWrapper> timerMetricsOf(MasterRequests master) {
+        return master.fetch(
+                RequestCode.GET_TIMER_METRICS,
+                body -> RemotingSerializable.decode(body, TimerMetrics.TimerMetricsSerializeWrapper.class));
     }
 
     void takeTimerMetrics(TimerMetrics.TimerMetricsSerializeWrapper theirs) {

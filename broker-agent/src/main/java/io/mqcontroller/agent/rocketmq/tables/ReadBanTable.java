@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.subscription.SubscriptionGroupManager;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -42,8 +43,8 @@ final class ReadBanTable extends ConfigTable<Map<String, Integer>> {
     }
 
     @Override
-    public Optional<Map<String, Map<String, Integer>>> fetch(MasterClient master) throws Exception {
-        return Optional.ofNullable(whole.fetch(master).forbiddenTable);
+    public CompletableFuture<Optional<Map<String, Map<String, Integer>>>> fetch(MasterRequests master) {
+        return whole.fetch(master).thenApply(all -> Optional.ofNullable(all.forbiddenTable));
     }
 
     @Override

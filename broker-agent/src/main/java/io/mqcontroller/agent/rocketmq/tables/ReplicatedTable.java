@@ -1,6 +1,10 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.Job;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.tables.CopyPace;
+import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableReplica;
 import java.io.IOException;
@@ -8,42 +12,39 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Runs the replication of one table through the broker's roles. Its futures complete on the table's thread. They fail if the broker is not
- * master or loses the role, and after {@link TableFeed#CONFIRM_WITHIN_MS}. Slaves that do not know the table are not waited for.
- */
+/** Runs the replication of one table through the broker's roles. As master, it steps the table's feed in a job of its own. */
 @NullMarked
 public final class ReplicatedTable {
     private static final long STOP_WITHIN_MS = 5_000;
 
+    /** A promotion ends this pause. */
+    private static final long SLAVE_PAUSE_MS = 60_000;
+
     private final TableReplica replica;
     private final TableFeed.Context context;
-    private final ScheduledThreadPoolExecutor thread;
-    private final Throttle flushes = new Throttle(1_000);
+    private final Job job;
+    private final CopyPace flushes = new CopyPace();
     private volatile Optional<TableFeed> feed = Optional.empty();
 
     ReplicatedTable(TableReplica replica, TableFeed.Context context) {
         this.replica = replica;
         this.context = context;
-        thread = new ScheduledThreadPoolExecutor(
-                1, BrokerAgent.daemons("mqagent-serve-" + name()), new ThreadPoolExecutor.DiscardPolicy());
-        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        // Otherwise the first promotion would wait for it.
-        thread.prestartCoreThread();
+        job = new Job(isStored() ? JobKind.SERVE_STORED_TABLE : JobKind.SERVE_MEMORY_TABLE, "of " + name());
+        job.start(this::serve);
     }
 
-    /** Completes when the in-sync slaves have the table as it is now, with or without all-ack. Does not block. */
-    public CompletableFuture<Void> replicated() {
-        return asMaster(now -> now.replicated(TableFeed.CONFIRM_WITHIN_MS));
+    private long serve() {
+        Optional<TableFeed> now = feed;
+        return now.isPresent() ? now.get().step() : SLAVE_PAUSE_MS;
     }
 
-    /** The same for these entries only, which saves the check of the whole table. */
+    /**
+     * Completes when the in-sync slaves have these entries as they are now, with or without all-ack. Slaves that do not know the table are
+     * not waited for. Fails if the broker is not master or loses the role, and after {@link TableFeed#CONFIRM_WITHIN_MS}. Does not block.
+     */
     public CompletableFuture<Void> replicated(Collection<String> keys) {
         return asMaster(now -> now.replicated(List.copyOf(keys)));
     }
@@ -57,6 +58,11 @@ public final class ReplicatedTable {
         return replica.table().name();
     }
 
+    /** Whether work on the table waits for the disk. */
+    boolean isStored() {
+        return replica.table().storage() != Table.Storage.MEMORY;
+    }
+
     TableReplica replica() {
         return replica;
     }
@@ -67,23 +73,27 @@ public final class ReplicatedTable {
 
     void setMaster(boolean master) {
         feed.ifPresent(TableFeed::end);
-        feed = master ? Optional.of(new TableFeed(replica, context, thread)) : Optional.empty();
+        feed = master ? Optional.of(new TableFeed(replica, context, job::wake)) : Optional.empty();
+        if (master) {
+            job.wake();
+        }
     }
 
-    synchronized void flushIfDue() throws Exception {
-        if (!thread.isShutdown() && replica.needsFlush()) {
-            flushes.run(false, replica::flush);
+    synchronized void flushIfDue() throws IOException {
+        long beganMs = Clock.monotonicMs();
+        if (!job.isEnded() && replica.needsFlush() && flushes.dueInMs(beganMs) == 0) {
+            replica.flush();
+            flushes.onCopied(beganMs, Clock.monotonicMs());
         }
     }
 
     /** Waits for all access to the table, because RocketMQ closes its databases next. */
-    synchronized void close() throws IOException, InterruptedException {
-        if (thread.isShutdown()) {
+    synchronized void close() throws IOException {
+        if (job.isEnded()) {
             return;
         }
         setMaster(false);
-        thread.shutdown();
-        thread.awaitTermination(STOP_WITHIN_MS, TimeUnit.MILLISECONDS);
+        job.endAndWait(STOP_WITHIN_MS);
         if (replica.needsFlush()) {
             replica.flush();
         }

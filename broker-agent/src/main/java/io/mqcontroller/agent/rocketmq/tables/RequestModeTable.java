@@ -4,9 +4,12 @@ import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.loadbalance.MessageRequestModeManager;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.body.MessageRequestModeSerializeWrapper;
 import org.apache.rocketmq.remoting.protocol.body.SetMessageRequestModeRequestBody;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +46,11 @@ final class RequestModeTable extends ConfigTable<SetMessageRequestModeRequestBod
     }
 
     @Override
-    public Optional<Map<String, SetMessageRequestModeRequestBody>> fetch(MasterClient master) throws Exception {
-        return Optional.of(flatten(master.broker()
-                .getBrokerOuterAPI()
-                .getAllMessageRequestMode(master.address())
-                .getMessageRequestModeMap()));
+    public CompletableFuture<Optional<Map<String, SetMessageRequestModeRequestBody>>> fetch(MasterRequests master) {
+        return master.fetch(
+                RequestCode.GET_ALL_MESSAGE_REQUEST_MODE,
+                body -> Optional.of(flatten(RemotingSerializable.decode(body, MessageRequestModeSerializeWrapper.class)
+                        .getMessageRequestModeMap())));
     }
 
     @Override

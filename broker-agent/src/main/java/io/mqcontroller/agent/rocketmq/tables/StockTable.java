@@ -1,8 +1,10 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
+import io.mqcontroller.agent.jobs.JobKind;
 import io.mqcontroller.agent.tables.Table;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.jspecify.annotations.NullMarked;
@@ -11,11 +13,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 interface StockTable<V> extends Table<V> {
     /** Empty: the master has no such table, and the one here stays. */
-    Optional<Map<String, V>> fetch(MasterClient master) throws Exception;
+    CompletableFuture<Optional<Map<String, V>>> fetch(MasterRequests master);
 
-    default Optional<Map<String, String>> fetchEncoded(MasterClient master) throws Exception {
-        return fetch(master).map(all -> all.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, entry -> encode(entry.getValue()))));
+    default CompletableFuture<Optional<Map<String, String>>> fetchEncoded(MasterRequests master) {
+        return fetch(master)
+                .thenApplyAsync(
+                        theirs -> theirs.map(all -> all.entrySet().stream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, entry -> encode(entry.getValue())))),
+                        JobKind.DECODE_METADATA);
     }
 
     @Override

@@ -1,13 +1,7 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.rocketmq.peers.Peer;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.rocketmq.client.exception.MQBrokerException;
-import org.apache.rocketmq.remoting.exception.RemotingConnectException;
-import org.apache.rocketmq.remoting.exception.RemotingSendRequestException;
-import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
@@ -57,33 +51,22 @@ final class SyncFailures {
     }
 
     private Cause causeOf(Throwable failure) {
-        if (failure instanceof Peer.RejectedException rejected) {
-            return causeOf(new MQBrokerException(rejected.code(), rejected.remark()));
-        }
-        if ((failure instanceof ExecutionException || failure instanceof Peer.UnreachableException)
-                && failure.getCause() != null) {
-            return causeOf(failure.getCause());
-        }
-        if (failure instanceof MQBrokerException response && response.getResponseCode() == ResponseCode.NO_PERMISSION) {
-            String remark = String.valueOf(response.getErrorMessage());
-            return new Cause(
-                    "the master " + master + " rejects its credentials; check innerClientAuthenticationCredentials ("
-                            + remark.substring(0, Math.min(remark.length(), MAX_REMARK_LENGTH)) + ")",
-                    true);
-        }
-        if (failure instanceof RemotingConnectException
-                || failure instanceof RemotingSendRequestException
-                || failure instanceof RemotingTimeoutException
-                || failure instanceof TimeoutException) {
+        if (failure instanceof Peers.UnreachableException) {
             return new Cause(
                     "it cannot reach the master at " + master
                             + "; check firewalls, TLS settings, and the master's brokerIP1 and bindAddress",
                     true);
         }
-        return new Cause(
-                failure instanceof MQBrokerException response
-                        ? "the master " + master + " responds: " + response.getErrorMessage()
-                        : failure.toString(),
-                false);
+        if (!(failure instanceof Peers.RejectedException response)) {
+            return new Cause(failure.toString(), false);
+        }
+        String remark = response.remark();
+        return response.code() == ResponseCode.NO_PERMISSION
+                ? new Cause(
+                        "the master " + master
+                                + " rejects its credentials; check innerClientAuthenticationCredentials ("
+                                + remark.substring(0, Math.min(remark.length(), MAX_REMARK_LENGTH)) + ")",
+                        true)
+                : new Cause("the master " + master + " responds: " + remark, false);
     }
 }

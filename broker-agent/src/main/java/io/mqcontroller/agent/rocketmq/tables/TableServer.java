@@ -2,7 +2,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 
 import io.mqcontroller.agent.rocketmq.peers.PeerQuestionProcessor;
 import io.mqcontroller.agent.tables.EntryProtocol;
-import io.mqcontroller.agent.tables.SlaveRoster;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes a slave's request to the table that it names. */
 @NullMarked
-record TableServer(List<ReplicatedTable> tables, SlaveRoster slaves, BooleanSupplier leads)
+record TableServer(List<ReplicatedTable> tables, SharedLedger slaves, BooleanSupplier leads)
         implements NettyRequestProcessor {
     @Override
     public @Nullable RemotingCommand processRequest(ChannelHandlerContext ctx, RemotingCommand command) {
@@ -27,7 +27,7 @@ record TableServer(List<ReplicatedTable> tables, SlaveRoster slaves, BooleanSupp
                     ResponseCode.SYSTEM_ERROR, "not a request for table entries: " + e);
         }
         // Also before the promotion, so that this slave is never taken for an older agent.
-        slaves.onRequest(request.slaveId(), request.followed());
+        slaves.tell(ledger -> ledger.onTablesFollowed(request.slaveId(), request.followed()));
         if (!leads.getAsBoolean()) {
             return RemotingCommand.createResponseCommand(ResponseCode.SYSTEM_ERROR, "this broker is not master");
         }

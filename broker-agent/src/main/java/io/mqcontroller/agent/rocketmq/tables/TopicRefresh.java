@@ -1,17 +1,17 @@
 package io.mqcontroller.agent.rocketmq.tables;
 
-import io.mqcontroller.agent.rocketmq.peers.Peer;
-import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.tables.TableFollower;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.rocketmq.common.TopicConfig;
@@ -32,17 +32,19 @@ final class TopicRefresh {
     /** A master that does not respond must not delay the dispatch of every new queue. */
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final MasterClient master;
+    private final MasterRequests master;
     private final TableFollower follower;
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(BrokerAgent.daemons("mqagent-fetch-topic"));
-    private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
+    private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
+    private boolean closed;
+
+    /** The newest fetch of single topics. They run in order, so that an older configuration never replaces a newer one. */
+    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     private volatile long pausedUntilNanos = System.nanoTime();
 
     private volatile long missedAtLogEnd = -1;
 
-    TopicRefresh(MasterClient master, TableFollower follower) {
+    TopicRefresh(MasterRequests master, TableFollower follower) {
         this.master = master;
         this.follower = follower;
     }
@@ -65,13 +67,12 @@ final class TopicRefresh {
             return true;
         }
         try {
-            (follower.copiesWhole() ? submit(() -> fetch(topics)) : follower.refresh())
-                    .get(WAIT_MS, TimeUnit.MILLISECONDS);
+            (follower.copiesWhole() ? fetchInTurn(topics) : follower.refresh()).get(WAIT_MS, TimeUnit.MILLISECONDS);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
-        } catch (CancellationException | RejectedExecutionException closed) {
+        } catch (CancellationException ended) {
             // A promotion may be waiting for the caller.
             return false;
         } catch (ExecutionException | TimeoutException e) {
@@ -83,45 +84,51 @@ final class TopicRefresh {
     }
 
     /** Releases all callers immediately. */
-    void close() {
-        thread.shutdown();
+    synchronized void close() {
+        closed = true;
         waiting.forEach(done -> done.cancel(false));
     }
 
-    @SuppressWarnings("CollectionUndefinedEquality") // Identity is meant.
-    private CompletableFuture<Void> submit(Throttle.Task task) {
+    private synchronized CompletableFuture<Void> fetchInTurn(Set<String> topics) {
         CompletableFuture<Void> done = new CompletableFuture<>();
+        if (closed) {
+            done.cancel(false);
+            return done;
+        }
+        waiting.removeIf(CompletableFuture::isDone);
         waiting.add(done);
-        thread.execute(() -> {
-            try {
-                if (!done.isCancelled()) {
-                    task.run();
-                }
-                done.complete(null);
-            } catch (Exception | LinkageError e) {
-                done.completeExceptionally(e);
-            } finally {
-                waiting.remove(done);
-            }
+        last = last.thenCompose(before -> fetch(topics)).handle((none, failure) -> {
+            var unused = failure == null ? done.complete(null) : done.completeExceptionally(failure);
+            return null;
         });
         return done;
     }
 
-    private void fetch(Set<String> topics) throws Exception {
-        Map<String, String> fetched = new HashMap<>();
+    private CompletableFuture<Void> fetch(Set<String> topics) {
+        CompletableFuture<Map<String, String>> all = CompletableFuture.completedFuture(new HashMap<>());
         for (String topic : topics) {
-            GetTopicConfigRequestHeader header = new GetTopicConfigRequestHeader();
-            header.setTopic(topic);
-            try {
-                TopicConfig config = RemotingSerializable.decode(
-                        master.fetch(RequestCode.GET_TOPIC_CONFIG, header), TopicConfig.class);
-                fetched.put(topic, RemotingSerializable.toJson(config, false));
-            } catch (Peer.RejectedException e) {
-                if (e.code() != ResponseCode.TOPIC_NOT_EXIST) {
-                    throw e;
-                }
-            }
+            all = all.thenCompose(fetched -> fetch(topic, fetched));
         }
-        follower.takeUnstamped(fetched);
+        return all.thenAcceptAsync(
+                fetched -> {
+                    try {
+                        follower.takeUnstamped(fetched);
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                JobKind.FETCH_TOPICS);
+    }
+
+    private CompletableFuture<Map<String, String>> fetch(String topic, Map<String, String> fetched) {
+        GetTopicConfigRequestHeader header = new GetTopicConfigRequestHeader();
+        header.setTopic(topic);
+        return master.send(RequestCode.GET_TOPIC_CONFIG, header, response -> {
+            if (response.getCode() != ResponseCode.TOPIC_NOT_EXIST) {
+                TopicConfig config = RemotingSerializable.decode(master.bodyOf(response), TopicConfig.class);
+                fetched.put(topic, RemotingSerializable.toJson(config, false));
+            }
+            return fetched;
+        });
     }
 }

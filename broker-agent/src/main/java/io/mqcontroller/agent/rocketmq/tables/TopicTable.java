@@ -5,6 +5,7 @@ import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.store.SyncedCopies;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.topic.TopicConfigManager;
 import org.apache.rocketmq.common.TopicConfig;
@@ -48,8 +49,8 @@ final class TopicTable extends ConfigTable<TopicConfig> {
     }
 
     @Override
-    public Optional<Map<String, TopicConfig>> fetch(MasterClient master) throws Exception {
-        return requireSome(whole.fetch(master).getTopicConfigTable(), master);
+    public CompletableFuture<Optional<Map<String, TopicConfig>>> fetch(MasterRequests master) {
+        return whole.fetch(master).thenApply(all -> requireSome(all.getTopicConfigTable(), master));
     }
 
     @Override

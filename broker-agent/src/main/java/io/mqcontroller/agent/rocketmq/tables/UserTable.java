@@ -2,6 +2,7 @@ package io.mqcontroller.agent.rocketmq.tables;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.auth.authentication.factory.AuthenticationFactory;
 import org.apache.rocketmq.auth.authentication.model.User;
 import org.apache.rocketmq.auth.authentication.provider.AuthenticationMetadataProvider;
@@ -63,8 +64,8 @@ final class UserTable extends AuthTable<UserInfo> {
 
     /** A master has no users before authentication is enabled. */
     @Override
-    public Optional<Map<String, UserInfo>> fetch(MasterClient master) throws Exception {
+    public CompletableFuture<Optional<Map<String, UserInfo>>> fetch(MasterRequests master) {
         return list(master, RequestCode.AUTH_LIST_USER, new ListUsersRequestHeader(), UserInfo.class)
-                .filter(theirs -> !theirs.isEmpty());
+                .thenApply(listed -> listed.filter(theirs -> !theirs.isEmpty()));
     }
 }

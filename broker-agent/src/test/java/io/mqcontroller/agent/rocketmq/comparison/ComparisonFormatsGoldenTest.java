@@ -1,12 +1,14 @@
 package io.mqcontroller.agent.rocketmq.comparison;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mqcontroller.agent.compatibility.FormatFacts;
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.raft.compatibility.ReleasedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,15 +52,15 @@ class ComparisonFormatsGoldenTest {
     @Test
     void damageReportsKeepTheirFields() {
         List<ByteRange> ownDamage = new ArrayList<>();
-        DamageReports master =
-                new DamageReports(new GroupIdentity("c", "g"), () -> Set.of(1L, 2L), () -> 1, ownDamage::add);
+        SharedLedger slaves = new SharedLedger(1, () -> new CommitRule(1, Set.of(1L, 2L), 2, 1), () -> 0, cause -> {});
+        DamageReports master = new DamageReports(new GroupIdentity("c", "g"), slaves, ownDamage::add);
 
         assertEquals(
                 "true",
                 master.processRequest(null, report(Map.of("slave", "2", "damaged", "true")))
                         .getExtFields()
                         .get("inSync"));
-        assertTrue(master.isDamaged(2));
+        assertFalse(slaves.review(2, this, false).mayJoin());
         master.processRequest(null, report(Map.of("slave", "2", "masterFrom", "11", "masterTo", "12")));
         assertEquals(List.of(new ByteRange(11, 12)), ownDamage);
     }

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.comparison.ByteRange;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.tables.SharedLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +23,9 @@ class DamageReportsTest {
 
     private final List<ByteRange> ownDamage = new ArrayList<>();
     private int minimum = 1;
-    private final DamageReports damageReports =
-            new DamageReports(GROUP, () -> Set.of(1L, 2L), () -> minimum, ownDamage::add);
+    private final SharedLedger slaves =
+            new SharedLedger(1, () -> new CommitRule(1, Set.of(1L, 2L), 2, minimum), () -> 0, cause -> {});
+    private final DamageReports damageReports = new DamageReports(GROUP, slaves, ownDamage::add);
 
     private RemotingCommand told(Map<String, String> fields) throws Exception {
         RemotingCommand request = RemotingCommand.createRequestCommand(AgentRequest.DAMAGE_REPORT.code(), null);
@@ -35,21 +38,21 @@ class DamageReportsTest {
         RemotingCommand answer = told(Map.of("group", "g", "slave", "2", "damaged", "true"));
         assertEquals(ResponseCode.SUCCESS, answer.getCode());
         assertEquals("true", answer.getExtFields().get("inSync"));
-        assertTrue(damageReports.isDamaged(2));
-        assertFalse(damageReports.isDamaged(3));
+        assertTrue(isKeptOut(2));
+        assertFalse(isKeptOut(3));
         told(Map.of("group", "g", "slave", "2", "damaged", "false"));
-        assertFalse(damageReports.isDamaged(2));
+        assertFalse(isKeptOut(2));
     }
 
     @Test
     void aDamagedSlaveIsKeptOutOnlyWhileEnoughMembersRemain() throws Exception {
         Map<String, String> report = Map.of("group", "g", "slave", "2", "damaged", "true");
         told(report);
-        assertTrue(damageReports.keepsOut(2));
+        assertTrue(isKeptOut(2));
 
         minimum = 2;
 
-        assertFalse(damageReports.keepsOut(2));
+        assertFalse(isKeptOut(2));
         assertEquals("false", told(report).getExtFields().get("inSync"), "its repair need not wait");
     }
 
@@ -57,7 +60,7 @@ class DamageReportsTest {
     void whatASlaveFindsInTheMastersLogIsPassedOn() throws Exception {
         told(Map.of("group", "g", "slave", "3", "masterFrom", "4096", "masterTo", "8192"));
         assertEquals(List.of(new ByteRange(4_096, 8_192)), ownDamage);
-        assertFalse(damageReports.isDamaged(3));
+        assertFalse(isKeptOut(3));
     }
 
     @Test
@@ -72,7 +75,11 @@ class DamageReportsTest {
                 Map.of("group", "g", "slave", "2", "masterFrom", "9"))) {
             assertEquals(ResponseCode.SYSTEM_ERROR, told(fields).getCode(), fields.toString());
         }
-        assertFalse(damageReports.isDamaged(2));
+        assertFalse(isKeptOut(2));
         assertEquals(List.of(), ownDamage);
+    }
+
+    private boolean isKeptOut(long slave) {
+        return !slaves.review(slave, this, false).mayJoin();
     }
 }

@@ -20,7 +20,7 @@ class ParkedRequestsTest implements NettyRequestProcessor {
     private int processed;
 
     /** Deadlines pass when the channel runs its tasks. */
-    private final ParkedRequests parked = new ParkedRequests(() -> leads, channel.eventLoop(), 0);
+    private final ParkedRequests parked = new ParkedRequests(() -> leads, channel.eventLoop());
 
     @Test
     void aRequestIsSeenOnArrivalAndServedOnceAfterThePromotion() throws Exception {

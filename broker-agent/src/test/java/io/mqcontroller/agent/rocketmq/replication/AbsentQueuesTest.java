@@ -326,7 +326,7 @@ class AbsentQueuesTest {
                 send(BUSY, 1, 10);
                 group.consume(BUSY);
                 // Makes the master read its queues again, however recently it has.
-                first.queues().awaitSlaves(0);
+                first.confirmDeletions();
             }
         };
 

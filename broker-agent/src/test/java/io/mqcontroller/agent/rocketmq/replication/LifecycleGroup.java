@@ -1,17 +1,16 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.core.Unfitness;
+import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.QueueStorage;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
-import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -230,7 +229,12 @@ final class LifecycleGroup implements AutoCloseable {
     /** Waits as the master does before it responds to a deletion. */
     void confirmDeletions() {
         if (!deletionsConfirmed && !mutants.contains(QueueMutant.NO_DELETION_WAIT)) {
-            assertTrue(master.queues().awaitSlaves(WITHIN_MS), "the slaves have followed the deletions");
+            assertEquals(
+                    Outcome.CONFIRMED,
+                    master.confirmDeletions()
+                            .orTimeout(WITHIN_MS, TimeUnit.MILLISECONDS)
+                            .join(),
+                    "the slaves have followed the deletions");
         }
         deletionsConfirmed = true;
     }
@@ -430,10 +434,7 @@ final class LifecycleGroup implements AutoCloseable {
             awaitLog(slave);
             // A slave compares the compacted topics that its metadata names.
             slave.host().copyOf(master.host());
-            await(
-                    () -> unfit(slave),
-                    () -> problem(slave).isEmpty()
-                            && master.queues().admits(new ReplicatedState.Slave(slave.id(), slave, false, false)));
+            await(() -> unfit(slave), () -> problem(slave).isEmpty() && master.mayJoin(slave));
             members.add(slave.id());
         }
         master.replication().setSyncStateSet(members);

@@ -10,7 +10,6 @@ import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease.Trait;
 import io.mqcontroller.agent.rocketmq.queues.QueueId;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Kind;
 import io.mqcontroller.agent.rocketmq.replication.LifecycleGroup.Storage;
-import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.proto.files.FileSync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -158,7 +157,7 @@ class ReplicatedQueuesTest {
                                 "queue 0 of topic t is a simple queue here and a batch queue on the master; the topic's queue.type or"
                                         + " the broker's storeType differs from the master's"),
                         rocksDb.queues().problem()));
-        assertFalse(group.master().queues().admits(new ReplicatedState.Slave(rocksDb.id(), rocksDb, false, false)));
+        assertFalse(group.master().mayJoin(rocksDb));
     }
 
     @Test

@@ -6,20 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.aged.AgedStore;
 import io.mqcontroller.agent.core.EpochHistory.Start;
+import io.mqcontroller.agent.core.ledger.Outcome;
 import io.mqcontroller.agent.rocketmq.compaction.CompactedTopics;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
 import io.mqcontroller.agent.rocketmq.log.MasterLog;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
+import io.mqcontroller.agent.rocketmq.state.LedgerTerms;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedState;
 import io.mqcontroller.agent.rocketmq.state.ReplicatedStates;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
+import io.mqcontroller.agent.runtime.Clock;
 import io.mqcontroller.agent.spi.MasterRole;
 import io.mqcontroller.agent.spi.SlaveRole;
 import io.mqcontroller.agent.store.Finding;
 import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
+import io.mqcontroller.agent.tables.PendingChange;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -37,6 +42,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -71,6 +78,7 @@ public final class StoreReplica implements AutoCloseable {
     private final long id;
     private volatile DefaultMessageStore store;
     private ConfirmedHaService replication;
+    private SharedLedger slaves;
     private StoreRoleSwitch roles;
     private RecordingBroker broker;
     private Optional<StoreServices> services = Optional.empty();
@@ -142,6 +150,21 @@ public final class StoreReplica implements AutoCloseable {
     /** Present while a store with {@code timerWheelEnable} is open. */
     Optional<StoreServices> services() {
         return services;
+    }
+
+    /** Whether this master would let the slave join the SyncStateSet. */
+    boolean mayJoin(StoreReplica slave) {
+        return slaves.review(slave.id(), slave, false).mayJoin();
+    }
+
+    /** Begins the wait of a master before it responds to a deletion. */
+    CompletableFuture<Outcome> confirmDeletions() {
+        try {
+            return PendingChange.begin(slaves, List::of, Integer.MAX_VALUE)
+                    .confirm(true, queues().storeDeletions(), false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     ReplicatedQueues queues() {
@@ -221,7 +244,12 @@ public final class StoreReplica implements AutoCloseable {
                 address -> others.get(address).log(),
                 () -> inSyncStateSet,
                 new TopicGuard(host.topics::containsKey, host::fetchTopics));
-        StoreSetup.apply(store, replication, host);
+        slaves = new SharedLedger(
+                ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2),
+                replication::commitRule,
+                Clock::monotonicMs,
+                cause -> {});
+        StoreSetup.apply(store, replication, host, slaves);
         if (host.mutants.contains(QueueMutant.NO_QUEUE_START)) {
             ReplicatedQueues queues = queues();
             store.getDispatcherList().remove(queues);
@@ -247,6 +275,7 @@ public final class StoreReplica implements AutoCloseable {
     /** Replicates what a store has, and these positions of services. The recording broker stands in for the tables. */
     public void replicateWith(ReplicatedState positions) {
         replication.replicateWith(new ReplicatedStates(kind -> switch (kind) {
+            case LEDGER -> new LedgerTerms(slaves);
             case TABLES -> broker;
             case QUEUES -> queues();
             case COMPACTED_TOPICS ->

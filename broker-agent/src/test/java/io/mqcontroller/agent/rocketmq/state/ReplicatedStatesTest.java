@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.state.ReplicatedStates.Kind;
 import io.mqcontroller.agent.spi.SlaveRole;
@@ -23,9 +22,9 @@ import org.junit.jupiter.api.Test;
 class ReplicatedStatesTest {
 
     private static final String FORWARD =
-            "[TABLES, QUEUES, COMPACTED_TOPICS, CONSUMER_POSITIONS, CLAIMS, SERVICE_POSITIONS]";
+            "[LEDGER, TABLES, QUEUES, COMPACTED_TOPICS, CONSUMER_POSITIONS, CLAIMS, SERVICE_POSITIONS]";
     private static final String BACKWARD =
-            "[SERVICE_POSITIONS, CLAIMS, CONSUMER_POSITIONS, COMPACTED_TOPICS, QUEUES, TABLES]";
+            "[SERVICE_POSITIONS, CLAIMS, CONSUMER_POSITIONS, COMPACTED_TOPICS, QUEUES, TABLES, LEDGER]";
 
     private final Map<String, List<Kind>> calls = new TreeMap<>();
     private final ReplicatedStates states = new ReplicatedStates(this::recording);
@@ -54,12 +53,10 @@ class ReplicatedStatesTest {
         states.follow(role);
         states.truncate(7, () -> truncations.add("inside " + calls.get("truncate")));
         assertEquals(Optional.empty(), states.problem().or(states::problemAsMaster));
-        assertTrue(states.admits(new ReplicatedState.Slave(2, this, false, false)));
         states.handOver();
-        assertTrue(states.isHandedOverTo(2));
 
         assertEquals(List.of("inside " + BACKWARD), truncations);
-        Set<String> backward = Set.of("leaveRole", "leaveGroup", "beforeFollow", "truncate", "admits", "handOver");
+        Set<String> backward = Set.of("leaveRole", "leaveGroup", "beforeFollow", "truncate", "handOver");
         // By reflection, so that a step which the list does not forward fails here.
         for (Method step : ReplicatedState.class.getMethods()) {
             assertEquals(

@@ -3,14 +3,11 @@ package io.mqcontroller.agent.rocketmq.tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
 import io.mqcontroller.agent.store.SyncedCopies;
 import io.mqcontroller.agent.tables.RoleTerm;
-import io.mqcontroller.agent.tables.SlaveRoster;
 import io.mqcontroller.agent.tables.Table;
-import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableReplica;
 import io.mqcontroller.proto.config.StoreFiles;
 import java.io.IOException;
@@ -20,14 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.constant.PermName;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
-import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.statictopic.LogicQueueMappingItem;
 import org.apache.rocketmq.remoting.protocol.statictopic.TopicQueueMappingDetail;
 import org.apache.rocketmq.remoting.protocol.subscription.GroupRetryPolicyType;
@@ -89,33 +82,6 @@ class ConfigTableTest {
         copy(TopicTable::new);
         assertNull(slave.getTopicConfigManager().selectTopicConfig("t"));
         assertFalse(Files.exists(Path.of(slave.getTopicConfigManager().configFilePath())));
-    }
-
-    @Test
-    void aChangeThatASlaveDoesNotConfirmIsAnErrorOnlyWithAllAck() throws Exception {
-        SlaveRoster roster = new SlaveRoster(() -> Set.of(2L), () -> 0);
-        roster.onRequest(2, List.of("topics"));
-        ReplicatedTable topics = new ReplicatedTable(
-                new TableReplica(new TopicTable(master, files), directory),
-                new TableFeed.Context(roster, () -> 1, warning -> {}));
-        topics.setMaster(true);
-        try {
-            assertTrue(change(topics, true)
-                    .getRemark()
-                    .contains("a failover may undo it: an in-sync replica did not store it"));
-            assertEquals(ResponseCode.SUCCESS, change(topics, false).getCode());
-        } finally {
-            topics.close();
-        }
-    }
-
-    private static RemotingCommand change(ReplicatedTable table, boolean allAck) {
-        ConfirmationHook hook = new ConfirmationHook(List.of(table), () -> allAck, allAck ? 100 : 60_000);
-        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.UPDATE_AND_CREATE_TOPIC, null);
-        RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, "");
-        hook.doBeforeRequest("client", request);
-        hook.doAfterResponse("client", request, response);
-        return response;
     }
 
     private <V> void copy(BiFunction<BrokerController, SyncedCopies, Table<V>> kind) throws IOException {

@@ -6,14 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.rocketmq.compat.ConfigStorage;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.replication.StoreReplica;
 import io.mqcontroller.agent.store.StoreCheck;
 import io.mqcontroller.agent.store.StoreRepair;
 import io.mqcontroller.agent.store.SyncedCopies;
-import io.mqcontroller.agent.tables.SlaveRoster;
+import io.mqcontroller.agent.tables.SharedLedger;
 import io.mqcontroller.agent.tables.Table;
 import io.mqcontroller.agent.tables.TableFeed;
 import io.mqcontroller.agent.tables.TableReplica;
@@ -75,27 +77,39 @@ class DurableTopicsTest {
         BrokerController broker = UnstartedBroker.in(store);
         Set<Long> members = ConcurrentHashMap.newKeySet();
         members.addAll(Set.of(1L, 2L));
+        SharedLedger slaves = ledgerOf(members);
         BrokerTables tables = new BrokerTables(
-                broker, new SyncedCopies(files()), () -> true, () -> members, () -> () -> true, (master, task) -> {});
+                broker,
+                new SyncedCopies(files()),
+                () -> true,
+                slaves,
+                new Peers(() -> broker.getBrokerOuterAPI().getRemotingClient()),
+                () -> () -> true,
+                (master, task) -> {});
         StoreReplica log = new StoreReplica(store.resolve("log"), 1, new ConcurrentHashMap<>()).open();
         broker.setMessageStore(log.store());
         try {
             ReplicatedTable locks = tables.replicate(new EmptyTable("locks"));
+            slaves.lead();
             tables.beforeLead();
-            tables.expect(Set.of(2L));
+            slaves.expect(Set.of(2L));
 
-            CompletableFuture<Void> change = locks.asMaster(feed -> feed.replicated(60_000));
-            // The table's thread works in order.
-            locks.asMaster(feed -> feed.stored(60_000)).join();
+            CompletableFuture<Void> change = locks.replicated(List.of());
+            // The table's job works in order.
+            locks.asMaster(TableFeed::store).join();
             assertFalse(change.isDone());
 
             members.remove(2L);
-            tables.onMembersChanged();
+            slaves.settle();
             change.join();
         } finally {
             tables.close();
             log.close();
         }
+    }
+
+    private static SharedLedger ledgerOf(Set<Long> members) {
+        return new SharedLedger(1, () -> new CommitRule(1, members, members.size(), 1), () -> 0, cause -> {});
     }
 
     private record EmptyTable(String name) implements Table<String> {
@@ -149,7 +163,7 @@ class DurableTopicsTest {
     private ReplicatedTable openAsMaster(BrokerController broker) throws IOException {
         ReplicatedTable table = new ReplicatedTable(
                 new TableReplica(new TopicTable(broker, new SyncedCopies(files())), store.resolve("config")),
-                new TableFeed.Context(new SlaveRoster(Set::of, () -> 0), () -> 1, warning -> {}));
+                new TableFeed.Context(ledgerOf(Set.of()), () -> 1, () -> 1, warning -> {}));
         table.setMaster(true);
         opened.add(table);
         return table;

@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mqcontroller.agent.rocketmq.peers.Peers;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import org.apache.rocketmq.client.exception.MQBrokerException;
-import org.apache.rocketmq.remoting.exception.RemotingConnectException;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,14 +14,14 @@ import org.junit.jupiter.api.Test;
 @Tag("stores")
 class SyncFailuresTest {
     private static final String MASTER = "10.0.0.1:10911";
-    private final Exception unreachable = new RemotingConnectException(MASTER);
+    private final Exception unreachable = new Peers.UnreachableException(MASTER, "connection refused");
 
     private final SyncFailures failures = new SyncFailures(MASTER, 1_000);
 
     @Test
     void rejectedCredentialsNameTheirKey() {
-        failures.onFailure(
-                new ExecutionException(new MQBrokerException(ResponseCode.NO_PERMISSION, "check signature failed")));
+        failures.onFailure(new Peers.RejectedException(
+                MASTER, RemotingCommand.createResponseCommand(ResponseCode.NO_PERMISSION, "check signature failed")));
         assertEquals(
                 Optional.of(new SyncFailures.Cause(
                         "the master 10.0.0.1:10911 rejects its credentials; check innerClientAuthenticationCredentials"

@@ -1,0 +1,34 @@
+package io.mqcontroller.agent.rocketmq.tables;
+
+import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
+import io.mqcontroller.agent.tables.FollowedLog;
+import java.util.Optional;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.ha.HAConnectionState;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells whether the commit log of one master is arriving at this broker, and how far it has got. */
+@NullMarked
+record ArrivingLog(BrokerController broker, String masterAddress) implements FollowedLog {
+    @Override
+    public boolean isReplicating() {
+        return transfer().isPresent();
+    }
+
+    @Override
+    public long end() {
+        return broker.getMessageStore().getMaxPhyOffset();
+    }
+
+    /** When the master last sent something of its commit log, or a heartbeat; empty without a connection. */
+    Optional<Long> replicatedAtMs() {
+        return transfer().map(client -> ((WakeableHaClient) client).lastReadMs());
+    }
+
+    private Optional<HAClient> transfer() {
+        return Optional.ofNullable(broker.getMessageStore().getHaService().getHAClient())
+                .filter(client -> client.getCurrentState() == HAConnectionState.TRANSFER
+                        && masterAddress.equals(client.getMasterAddress()));
+    }
+}

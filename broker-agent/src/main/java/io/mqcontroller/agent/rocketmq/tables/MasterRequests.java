@@ -1,0 +1,63 @@
+package io.mqcontroller.agent.rocketmq.tables;
+
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.rocketmq.remoting.CommandCustomHeader;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Sends a slave's requests for broker metadata to its master. No method blocks. */
+@NullMarked
+record MasterRequests(Peers peers, GroupIdentity group, String address) {
+    /** Marks the requests of an agent that replicates tables by entries. */
+    static final String FOLLOWS_ENTRIES = "followsEntries";
+
+    /** Longer than a response waits for a change. */
+    static final long TIMEOUT_MS = 5_000;
+
+    /** Turns a response into a value. */
+    interface Decoder<R, T> {
+        T decode(R response) throws IOException;
+    }
+
+    /** Sends a request that only an agent serves. The decoder gets the response, whatever its code is. */
+    <T> CompletableFuture<T> call(AgentRequest kind, byte[] body, Decoder<RemotingCommand, T> decoder) {
+        RemotingCommand request = group.request(kind.code());
+        request.addExtField(FOLLOWS_ENTRIES, "true");
+        request.setBody(body);
+        return send(request, TIMEOUT_MS, decoder);
+    }
+
+    /** Sends one of RocketMQ's requests. The decoder gets the body of a successful response. */
+    <T> CompletableFuture<T> fetch(int code, Decoder<byte[], T> decoder) {
+        return send(code, null, response -> decoder.decode(bodyOf(response)));
+    }
+
+    <T> CompletableFuture<T> send(int code, @Nullable CommandCustomHeader header, Decoder<RemotingCommand, T> decoder) {
+        return send(RemotingCommand.createRequestCommand(code, header), TIMEOUT_MS, decoder);
+    }
+
+    /** Decodes in a lane, because a table can have megabytes. */
+    <T> CompletableFuture<T> send(RemotingCommand request, long timeoutMs, Decoder<RemotingCommand, T> decoder) {
+        return peers.call(address, request, timeoutMs)
+                .thenApplyAsync(
+                        response -> {
+                            try {
+                                return decoder.decode(response);
+                            } catch (IOException e) {
+                                throw new CompletionException(e);
+                            }
+                        },
+                        JobKind.DECODE_METADATA);
+    }
+
+    byte[] bodyOf(RemotingCommand response) throws Peers.RejectedException {
+        return Peers.bodyOf(address, response);
+    }
+}

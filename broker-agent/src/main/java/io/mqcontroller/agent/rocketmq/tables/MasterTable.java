@@ -1,0 +1,36 @@
+package io.mqcontroller.agent.rocketmq.tables;
+
+import io.mqcontroller.agent.rocketmq.peers.Peers;
+import io.mqcontroller.agent.runtime.AgentRequest;
+import io.mqcontroller.agent.tables.EntryProtocol;
+import io.mqcontroller.agent.tables.Table;
+import io.mqcontroller.agent.tables.TableFollower;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+
+/** Requests one table from a master, for a {@link TableFollower}. */
+@NullMarked
+record MasterTable(MasterRequests master, Table<?> table) implements TableFollower.Master {
+    @Override
+    public CompletableFuture<TableFollower.Response> entries(EntryProtocol.Request request) {
+        return master.call(AgentRequest.TABLE_ENTRIES, request.toBytes(), response -> {
+            if (Peers.lacksSupport(response)) {
+                return new TableFollower.Response(TableFollower.Service.WHOLE_TABLES, new byte[0]);
+            }
+            return response.getCode() == ResponseCode.QUERY_NOT_FOUND
+                    ? new TableFollower.Response(TableFollower.Service.UNKNOWN_TABLE, new byte[0])
+                    : new TableFollower.Response(TableFollower.Service.ENTRIES, master.bodyOf(response));
+        });
+    }
+
+    /** A table that RocketMQ does not serve is emptied, because the entries of an earlier master would go stale. */
+    @Override
+    public CompletableFuture<Optional<Map<String, String>>> wholeTable() {
+        return table instanceof StockTable<?> stock
+                ? stock.fetchEncoded(master)
+                : CompletableFuture.completedFuture(Optional.of(Map.of()));
+    }
+}

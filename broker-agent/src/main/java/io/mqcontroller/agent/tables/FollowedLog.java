@@ -1,0 +1,12 @@
+package io.mqcontroller.agent.tables;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Tells a {@link Follower} how far the slave's commit log has got. No method blocks. */
+@NullMarked
+public interface FollowedLog {
+    /** Whether the log of the followed master is arriving. Until then, the log here may hold what the master does not have. */
+    boolean isReplicating();
+
+    long end();
+}

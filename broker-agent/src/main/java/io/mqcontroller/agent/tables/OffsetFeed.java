@@ -1,0 +1,99 @@
+package io.mqcontroller.agent.tables;
+
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Serves the changes of a master's consumer offsets. A response waits for as long as the slave says, so that each slave always has a
+ * request open, and learns immediately that a hand-over has begun. All work is done in {@link #step}; the other methods are for any thread.
+ */
+@NullMarked
+public final class OffsetFeed {
+    /** With the way to the slave and back, less than a second. */
+    private static final long MAX_WAIT_MS = 900;
+
+    /** Each request and each hand-over ends this pause. */
+    private static final long IDLE_MS = 60_000;
+
+    private static final int MAX_GONE = 10_000;
+
+    /** Comparing a million offsets takes some 50 ms: with tables of that size it is done less often. */
+    private static final int REST = 10;
+
+    private final OffsetChanges offsets;
+    private final SharedLedger slaves;
+    private final Runnable wake;
+    private final Queue<Poll> arrived = new ConcurrentLinkedQueue<>();
+    private final List<Poll> polls = new ArrayList<>();
+    private volatile long tookMs;
+
+    /** @param handOver the page has all that was committed before this hand-over began */
+    public record Changes(OffsetChanges.Page page, long handOver) {}
+
+    private record Poll(ChangesRequest request, CompletableFuture<Changes> response, long dueMs) {}
+
+    /**
+     * @param table see {@link OffsetChanges}
+     * @param wake has {@link #step} called soon; the beginning of a hand-over has to do that too
+     */
+    public OffsetFeed(
+            Supplier<? extends Map<String, ? extends Map<Integer, Long>>> table,
+            LongSupplier histories,
+            SharedLedger slaves,
+            Runnable wake) {
+        offsets = new OffsetChanges(table, histories, TableLedger.PAGE_BYTES, MAX_GONE);
+        this.slaves = slaves;
+        this.wake = wake;
+    }
+
+    /**
+     * @param followsTables see {@link SlaveLedger#onOffsetsRequested}
+     * @param response is completed within a step, so its actions can read the end of the log after the offsets
+     */
+    public void serve(ChangesRequest request, boolean followsTables, CompletableFuture<Changes> response) {
+        slaves.tell(ledger -> ledger.onOffsetsRequested(request.brokerId(), request.handOver(), followsTables));
+        long waitMs = request.waitMs() > 0 ? Math.min(MAX_WAIT_MS, Math.max(request.waitMs(), REST * tookMs)) : 0;
+        arrived.add(new Poll(request, response, slaves.nowMs() + waitMs));
+        wake.run();
+    }
+
+    /** Responds to the requests that are due. Returns the milliseconds until the next step. For one thread at a time. */
+    public long step() {
+        for (Poll poll = arrived.poll(); poll != null; poll = arrived.poll()) {
+            polls.add(poll);
+        }
+        // Before the offsets are read, so that a response has all changes that precede its number.
+        long handOver = polls.isEmpty() ? SlaveLedger.NO_HAND_OVER : slaves.ask(SlaveLedger::handOver);
+        long nextMs = slaves.nowMs() + IDLE_MS;
+        for (Iterator<Poll> all = polls.iterator(); all.hasNext(); ) {
+            Poll poll = all.next();
+            if (poll.request().handOver() != handOver || poll.dueMs() <= slaves.nowMs()) {
+                all.remove();
+                respond(poll, handOver);
+            } else {
+                nextMs = Math.min(nextMs, poll.dueMs());
+            }
+        }
+        return Math.max(0, nextMs - slaves.nowMs());
+    }
+
+    private void respond(Poll poll, long handOver) {
+        try {
+            long beganMs = slaves.nowMs();
+            OffsetChanges.Page page = offsets.since(poll.request().known());
+            tookMs = slaves.nowMs() - beganMs;
+            poll.response().complete(new Changes(page, handOver));
+        } catch (RuntimeException e) {
+            poll.response().completeExceptionally(e);
+        }
+    }
+}

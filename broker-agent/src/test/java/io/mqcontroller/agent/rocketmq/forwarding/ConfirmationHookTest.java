@@ -1,0 +1,226 @@
+package io.mqcontroller.agent.rocketmq.forwarding;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mqcontroller.agent.core.CommitRule;
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import io.mqcontroller.agent.runtime.Clock;
+import io.mqcontroller.agent.tables.SharedLedger;
+import io.mqcontroller.agent.tables.Table;
+import io.mqcontroller.agent.tables.TableFeed;
+import io.mqcontroller.agent.tables.TableReplica;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the responses of a master to changes, and which requests end its withholding. The stored offset is 10. */
+@NullMarked
+class ConfirmationHookTest implements ConfirmationHook.Broker, Table<String> {
+    private final Map<String, String> topics = new HashMap<>();
+    private Set<Long> members = Set.of(1L);
+    private boolean active = true;
+    private boolean allAck = true;
+    private boolean diskHangs;
+    private long epoch = 5;
+    private long skippedMs;
+    private String topic = "orders";
+    private String remark = "";
+    private Runnable agent = () -> {};
+    private final SharedLedger slaves = new SharedLedger(
+            1,
+            () -> new CommitRule(1, members, members.size(), 1, active),
+            () -> Clock.monotonicMs() + skippedMs,
+            cause -> agent.run());
+    private final TableFeed feed;
+    private final ConfirmationHook hook = new ConfirmationHook(slaves, this, 20);
+
+    ConfirmationHookTest() throws IOException {
+        slaves.lead();
+        feed = new TableFeed(
+                new TableReplica(this, Path.of("unused")),
+                new TableFeed.Context(slaves, () -> epoch, () -> 1, warning -> {}),
+                this::stepFeed);
+    }
+
+    private void stepFeed() {
+        if (!diskHangs) {
+            feed.step();
+        }
+    }
+
+    private int respond(int code, String offset, int outcome) {
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        Map.of("topic", topic, "queueId", "0", "commitOffset", offset).forEach(request::addExtField);
+        RemotingCommand response = RemotingCommand.createResponseCommand(outcome, "");
+        hook.doBeforeRequest("", request);
+        hook.doAfterResponse("", request, response);
+        remark = response.getRemark();
+        return response.getCode();
+    }
+
+    private int deleteUser() {
+        return respond(RequestCode.AUTH_DELETE_USER, "", ResponseCode.SUCCESS);
+    }
+
+    @Test
+    void aChangeIsConfirmedOnlyWhenTheFormerMembersAreDropped() {
+        assertEquals(ResponseCode.SYSTEM_ERROR, deleteUser());
+        assertFalse(slaves.mayWithhold());
+
+        assertTrue(remark.contains("the controllers can still elect a replica that lacks it"), remark);
+        active = false;
+        assertEquals(ResponseCode.SUCCESS, deleteUser());
+        assertTrue(slaves.mayWithhold());
+    }
+
+    @Test
+    void aChangeHasTheFormerMembersDropped() {
+        agent = () -> active = false;
+        assertEquals(ResponseCode.SUCCESS, deleteUser());
+    }
+
+    @Test
+    void aChangeThatASlaveDoesNotConfirmIsAnErrorOnlyWithAllAck() {
+        addSlave();
+        slaves.tell(ledger -> ledger.onTablesFollowed(2, List.of(name())));
+        assertEquals(ResponseCode.SYSTEM_ERROR, respond(RequestCode.UPDATE_AND_CREATE_TOPIC, "", ResponseCode.SUCCESS));
+        assertTrue(remark.contains("a failover may undo it: an in-sync replica did not store it"), remark);
+        allAck = false;
+        assertEquals(ResponseCode.SUCCESS, respond(RequestCode.UPDATE_AND_CREATE_TOPIC, "", ResponseCode.SUCCESS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RequestCode.DELETE_TOPIC_IN_BROKER, RequestCode.CLEAN_UNUSED_TOPIC})
+    void aDeletionOfQueuesThatASlaveDoesNotFollowIsAnError(int code) {
+        addSlave();
+        assertEquals(ResponseCode.SUCCESS, respond(code, "", ResponseCode.SUCCESS));
+        slaves.tell(ledger -> ledger.onQueuesCompared(2, ledger.queueMark()));
+        assertEquals(ResponseCode.SYSTEM_ERROR, respond(code, "", ResponseCode.SUCCESS));
+    }
+
+    @Test
+    void aHungDiskDoesNotOutlastTheDeadline() {
+        active = false;
+        diskHangs = true;
+        assertEquals(ResponseCode.SYSTEM_ERROR, respond(RequestCode.UPDATE_AND_CREATE_TOPIC, "", ResponseCode.SUCCESS));
+        assertTrue(remark.contains("this broker did not store it"), remark);
+    }
+
+    private void addSlave() {
+        active = false;
+        members = Set.of(1L, 2L);
+    }
+
+    @Test
+    void aLaterEpochDoesNotConfirmIt() {
+        agent = () -> {
+            active = false;
+            epoch = 7;
+        };
+        assertEquals(ResponseCode.SYSTEM_ERROR, deleteUser());
+    }
+
+    @Test
+    void aRejectedChangeEndsNothing() {
+        respond(RequestCode.AUTH_DELETE_USER, "", ResponseCode.NO_PERMISSION);
+        assertTrue(slaves.mayWithhold());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, false", "10, true", "11, true", "x, true"})
+    void onlyACommitThatMovesBackEndsIt(String offset, boolean allowed) {
+        respond(RequestCode.UPDATE_CONSUMER_OFFSET, offset, ResponseCode.SUCCESS);
+        assertEquals(allowed, slaves.mayWithhold());
+    }
+
+    @Test
+    void aConsumerWithoutAnOffsetEndsIt() {
+        respond(RequestCode.QUERY_CONSUMER_OFFSET, "", ResponseCode.QUERY_NOT_FOUND);
+        assertFalse(slaves.mayWithhold());
+    }
+
+    @Test
+    void aRetryTopicNeedsNoStoredOffset() {
+        topic = "%RETRY%billing";
+        respond(RequestCode.QUERY_CONSUMER_OFFSET, "", ResponseCode.QUERY_NOT_FOUND);
+        assertTrue(slaves.mayWithhold());
+    }
+
+    @Test
+    void aSlaveThatLeavesJustAfterAResetDoesNotStayElectable() {
+        active = false;
+        respond(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "", ResponseCode.SUCCESS);
+        assertFalse(slaves.mayWithhold());
+
+        skippedMs += 60_000;
+        assertTrue(slaves.mayWithhold());
+    }
+
+    @Override
+    public List<TableFeed> feedsOf(Set<String> tables) {
+        return tables.contains(name()) ? List.of(feed) : List.of();
+    }
+
+    @Override
+    public long storeDeletions() {
+        return slaves.ask(SlaveLedger::nextQueueMark);
+    }
+
+    @Override
+    public boolean isAllAck() {
+        return allAck;
+    }
+
+    @Override
+    public long masterEpoch() {
+        return epoch;
+    }
+
+    @Override
+    public boolean withholds() {
+        return active;
+    }
+
+    @Override
+    public long offsetOf(String group, String topic, int queue) {
+        return 10;
+    }
+
+    @Override
+    public String name() {
+        return "topics";
+    }
+
+    @Override
+    public Map<String, String> entries() {
+        return topics;
+    }
+
+    @Override
+    public String encode(String value) {
+        return value;
+    }
+
+    @Override
+    public void put(String key, String encoded) {
+        topics.put(key, encoded);
+    }
+
+    @Override
+    public void remove(String key) {
+        topics.remove(key);
+    }
+}

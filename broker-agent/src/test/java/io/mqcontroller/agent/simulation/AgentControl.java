@@ -240,6 +240,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
             if (heartbeat.handOver().to() != 0) {
                 long to = heartbeat.handOver().to();
                 simulation.invariants().onHandedOver(broker, heartbeat.roleEpoch(), to);
+                broker.metadata().onHandedOver(to);
             }
         }
         over.link.send(
@@ -338,6 +339,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         String failure = troubled && broker.chance.permille(500) ? "by the plan" : "";
         broker.after(broker.chance.between(100, troubled && failure.isEmpty() ? 10_000_000 : 100_000), () -> {
             simulation.count(Counter.PREPARED);
+            broker.metadata().handOver();
             step(new AgentEvent.Prepared(action.number(), failure));
         });
     }
@@ -359,7 +361,10 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         long pause = ++pauses;
         long lastWriteUs = broker.chance.between(1, 2_000);
         broker.after(lastWriteUs, () -> paused |= pauses == pause);
-        broker.after(lastWriteUs + 1, () -> step(new AgentEvent.WritesPaused(action.number())));
+        broker.after(lastWriteUs + 1, () -> {
+            broker.metadata().handOver();
+            step(new AgentEvent.WritesPaused(action.number()));
+        });
     }
 
     @Override
@@ -406,6 +411,7 @@ final class AgentControl implements BrokerControl, AgentAction.Executor {
         if (broker.isMaster() && action.masterEpoch() == broker.roleEpoch()) {
             broker.writes().withhold(action.withholds());
             broker.writes().acknowledgeBy(action.acking(), action.counted());
+            broker.metadata().ledger().settle();
             broker.admission().onSyncStateSet(broker.writes().commitRule().hasMinimum(), broker.nowMs());
             simulation.invariants().onSetConfirmed(broker, broker.roleEpoch(), action.confirmed());
             // What waits may be acknowledged now; not from within a step of the agent.

@@ -41,6 +41,7 @@ class AgentSimulationTest {
         staysSafeWithAMinimum(seed);
         staysSafeWhenPromotionsFail(seed);
         staysSafeOverAGroupsLifecycle(seed);
+        keepsConfirmedChangesAndOffsets(seed);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -92,8 +93,19 @@ class AgentSimulationTest {
     @MethodSource("firstSeeds")
     @Tag("extended")
     void staysSafeWhenPromotionsFail(long seed) {
-        Simulation.of(seed, chance -> Plan.draw(chance).withPromotionsFailingEvery(chance.oneOf(1_000L, 4_000L)))
-                .run();
+        withFailingPromotions(seed).run();
+    }
+
+    private static Simulation withFailingPromotions(long seed) {
+        return Simulation.of(
+                seed, chance -> Plan.draw(chance).withPromotionsFailingEvery(chance.oneOf(1_000L, 4_000L)));
+    }
+
+    @ParameterizedTest(name = "seed {0} with frequent changes of broker metadata")
+    @MethodSource("firstSeeds")
+    @Tag("extended")
+    void keepsConfirmedChangesAndOffsets(long seed) {
+        Simulation.of(seed, Scenario.METADATA).run();
     }
 
     @ParameterizedTest(name = "seed {0} with expiry, deletions and replaced stores")
@@ -110,28 +122,28 @@ class AgentSimulationTest {
     @ParameterizedTest(name = "seed {0}, which is a rare one")
     @ValueSource(longs = {632_573, 635_136, 646_155, 2_636_301_599L})
     void bearsWhatUnmodifiedBrokersSeldomDo(long seed) {
-        Simulation.of(seed).run();
+        Simulation.of(seed).withoutMetadata().run();
     }
 
     @Test
     void aSlaveThatLagsOverAShortEpochHearsOfIt() {
-        Simulation.of(6_307_893).run();
+        Simulation.of(6_307_893).withoutMetadata().run();
     }
 
     @Test
     void anHeirThatLosesPowerInTheHandOverIsNoAlarm() {
-        staysSafeUnderFrequentSwitchOvers(6_100_283);
+        Simulation.of(6_100_283, Scenario.SWITCHOVERS).withoutMetadata().run();
     }
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {2_700_100_208L, 2_700_100_344L, 2_700_302_509L})
     void aSlaveThatLosesItsStoreWhileItJoinsIsNotElected(long seed) {
-        staysSafeOverAGroupsLifecycle(seed);
+        Simulation.of(seed, Scenario.LIFECYCLE).withoutMetadata().run();
     }
 
     @Test
     void anUnmodifiedBrokerCopiesAgainWhatItSentUnderItsPreviousEpoch() {
-        staysSafeWhenPromotionsFail(2_700_100_497L);
+        withFailingPromotions(2_700_100_497L).withoutMetadata().run();
     }
 
     static LongStream fewSeeds() {

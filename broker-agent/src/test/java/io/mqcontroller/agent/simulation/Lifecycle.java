@@ -79,7 +79,7 @@ final class Lifecycle {
 
     /**
      * Models {@code StoreParts}, which lets no broker start on another group's log. Other replicas skip that check here, so that
-     * alignment and admission must reject their logs. But a slave can be admitted just after its crash, and an election does not
+     * alignment and the gate for joining must reject their logs. But a slave can join just after its crash, and an election does not
      * compare the content of a member's log.
      */
     private void checkStoreOfMember(SimBroker broker, GroupView group) {

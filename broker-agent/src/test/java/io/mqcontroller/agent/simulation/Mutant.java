@@ -3,6 +3,8 @@ package io.mqcontroller.agent.simulation;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.WriteAdmission;
+import io.mqcontroller.agent.core.ledger.Outcome;
+import io.mqcontroller.agent.core.ledger.Standing;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.agent.simulation.invariant.Invariant;
 import io.mqcontroller.agent.simulation.invariant.LeaseWithinItsGrant;
@@ -223,6 +225,54 @@ enum Mutant implements Mutation {
         @Override
         public boolean truncatesUnsaved() {
             return true;
+        }
+    },
+    CHANGE_CONFIRMED_BY_THE_MASTER_ALONE(Scenario.METADATA) {
+        @Override
+        public boolean awaitsMembers() {
+            return false;
+        }
+    },
+    CHANGE_CONFIRMED_AT_ITS_DEADLINE(Scenario.METADATA) {
+        @Override
+        public boolean confirms(Outcome outcome) {
+            return outcome != Outcome.NOT_MASTER;
+        }
+    },
+    CHANGE_CONFIRMED_BY_A_DEMOTED_MASTER(Scenario.METADATA) {
+        @Override
+        public boolean confirms(Outcome outcome) {
+            return outcome == Outcome.CONFIRMED || outcome == Outcome.NOT_MASTER;
+        }
+    },
+    CHANGE_LEAVES_FORMER_MEMBERS_ELECTABLE(Scenario.METADATA) {
+        @Override
+        public boolean bindsFormerMembers() {
+            return false;
+        }
+    },
+    CHANGE_SKIPS_A_KEPT_MEMBER(Scenario.METADATA) {
+        @Override
+        public boolean expectsKeptMembers() {
+            return false;
+        }
+    },
+    JOINS_WITHOUT_A_CONFIRMED_CHANGE(Scenario.METADATA) {
+        @Override
+        public Standing standing(Standing sound) {
+            return new Standing(true, sound.hasHandOver(), sound.lagMs());
+        }
+    },
+    HANDS_OVER_WITHOUT_THE_OFFSETS(Scenario.METADATA) {
+        @Override
+        public Standing standing(Standing sound) {
+            return new Standing(sound.mayJoin(), true, sound.lagMs());
+        }
+    },
+    OFFSETS_OVERTAKE_THE_LOG(Scenario.METADATA) {
+        @Override
+        public long logEndWithOffsets(long sound) {
+            return 0;
         }
     },
     KEEPS_A_LOST_ID(IncidentMutants::keepsALostId, Scenario.of(Incident.Kind.CLONED_STORE)),

@@ -3,6 +3,8 @@ package io.mqcontroller.agent.simulation;
 import io.mqcontroller.agent.core.CommitRule;
 import io.mqcontroller.agent.core.ControllerRequest;
 import io.mqcontroller.agent.core.WriteAdmission;
+import io.mqcontroller.agent.core.ledger.Outcome;
+import io.mqcontroller.agent.core.ledger.Standing;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
 import io.mqcontroller.controller.loop.ControllerCore;
 import io.mqcontroller.controller.loop.ControllerEvent;
@@ -130,6 +132,34 @@ interface Mutation {
     /** @param joined whether the slave's queues have been compared before over this connection */
     default boolean rebuildsQueues(boolean joined) {
         return true;
+    }
+
+    /** Whether an all-ack master waits for its members before it confirms a change of a table. */
+    default boolean awaitsMembers() {
+        return true;
+    }
+
+    default boolean bindsFormerMembers() {
+        return true;
+    }
+
+    default boolean expectsKeptMembers() {
+        return true;
+    }
+
+    /** Whether an administrator is told that a change with this outcome has succeeded. */
+    default boolean confirms(Outcome outcome) {
+        return outcome == Outcome.CONFIRMED;
+    }
+
+    /** What the agent is told of a slave. */
+    default Standing standing(Standing sound) {
+        return sound;
+    }
+
+    /** How far a slave's log must have got before it takes the offsets of a master with this log. */
+    default long logEndWithOffsets(long sound) {
+        return sound;
     }
 
     default boolean truncatesUnsaved() {

@@ -2,8 +2,8 @@ package io.mqcontroller.agent.simulation;
 
 import io.mqcontroller.agent.core.EpochHistory;
 import io.mqcontroller.agent.core.SlaveProgress;
+import io.mqcontroller.agent.core.ledger.Standing;
 import io.mqcontroller.agent.rocketmq.log.NumberLog;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +22,6 @@ final class Replication {
     private final SimBroker broker;
     private final BrokerLog log;
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
-    /** Since when each slave has lacked a change of metadata that a client waits for. */
-    private final SortedMap<Long, Long> metadataLackedSinceMs = new TreeMap<>();
-
     private SimNetwork.Link upstream;
     private String upstreamAddress = "";
     private boolean aligned;
@@ -37,6 +34,7 @@ final class Replication {
         final long slaveId;
         final boolean learner;
         final SimNetwork.Link link;
+        final long connectedMs;
         int acked = -1;
         int sent = -1;
         boolean open = true;
@@ -44,10 +42,9 @@ final class Replication {
         EpochHistory.Start reached;
         /** Of old releases: the epoch that is sent from now on, whatever the master's is. */
         EpochHistory.Start lastEpoch;
-        /** Null in a run without queues. */
-        QueueSync queues;
 
-        Session(SimBroker slave, long slaveId, boolean learner, SimNetwork.Link link) {
+        Session(SimBroker slave, long slaveId, boolean learner, SimNetwork.Link link, long connectedMs) {
+            this.connectedMs = connectedMs;
             this.slave = slave;
             this.slaveId = slaveId;
             this.learner = learner;
@@ -79,21 +76,15 @@ final class Replication {
         broker.onSlaves();
     }
 
-    /** The slave keeps replicating the log, but gets no metadata for this long, as if it could not reach the client port. */
-    void withholdMetadata(long slave, long forUs) {
-        metadataLackedSinceMs.put(slave, broker.simulation.virtualMs());
-        broker.after(forUs, () -> metadataLackedSinceMs.remove(slave));
-    }
-
     private void onHello(SimNetwork.Link link, long slave, boolean learner, SimBroker from) {
         if (!broker.isMaster()) {
             link.close(broker);
             return;
         }
-        Session session = new Session(from, slave, learner, link);
-        if (broker.simulation.quietTopic().isUsed()) {
-            session.queues = new QueueSync(from, broker, link);
-        }
+        Session session = new Session(from, slave, learner, link, broker.nowMs());
+        Optional<QueueSync> queues = broker.simulation.quietTopic().isUsed()
+                ? Optional.of(new QueueSync(from, broker, link))
+                : Optional.empty();
         Session old = sessions.put(slave, session);
         if (old != null) {
             old.open = false;
@@ -107,9 +98,7 @@ final class Replication {
         int size = log.size();
         link.send(broker, () -> {
             from.replication().onEpochs(link, epochs, size, this);
-            if (session.queues != null) {
-                session.queues.begin();
-            }
+            queues.ifPresent(QueueSync::begin);
         });
         broker.after(broker.chance.between(0, IDLE_US), () -> sendWhenIdle(session));
     }
@@ -199,22 +188,23 @@ final class Replication {
     }
 
     List<SlaveProgress> progress() {
-        List<SlaveProgress> all = new ArrayList<>();
-        sessions.values()
-                .forEach(s -> all.add(new SlaveProgress(
-                        s.slaveId, s.open && mayBeInSync(s), s.acked, s.learner, true, -1, metadataLagMs(s))));
-        return all;
+        return sessions.values().stream().map(this::progressOf).toList();
     }
 
-    private long metadataLagMs(Session session) {
-        long nowMs = broker.simulation.virtualMs();
-        return nowMs - metadataLackedSinceMs.getOrDefault(session.slaveId, nowMs);
-    }
-
-    /** A slave joins the set only after its queues have been compared, and with all metadata. */
-    private boolean mayBeInSync(Session session) {
-        return ((session.queues == null || session.queues.isCompared()) && metadataLagMs(session) == 0)
-                || broker.writes().waitsFor(session.slaveId);
+    private SlaveProgress progressOf(Session session) {
+        if (!session.open || !broker.hasAgent()) {
+            return new SlaveProgress(session.slaveId, session.open, session.acked, session.learner);
+        }
+        Standing standing =
+                broker.metadata().review(session.slave, session.slaveId, session, session.connectedMs, session.learner);
+        return new SlaveProgress(
+                session.slaveId,
+                standing.mayJoin(),
+                session.acked,
+                session.learner,
+                standing.hasHandOver(),
+                -1,
+                standing.lagMs());
     }
 
     // ---- the slave's end
@@ -319,11 +309,13 @@ final class Replication {
             broker.simulation.note(broker.name, "cuts its log from " + size + " to " + keep);
             broker.simulation.invariants().beforeCut(broker, keep);
             log.truncateTo(keep);
+            broker.metadata().onTruncated();
             broker.simulation.invariants().onCut(broker, size);
         }
     }
 
     private void dial(SimBroker master) {
+        broker.metadata().follow(master);
         long id = broker.brokerId();
         boolean learner = broker.isLearner();
         SimNetwork.Link[] own = new SimNetwork.Link[1];

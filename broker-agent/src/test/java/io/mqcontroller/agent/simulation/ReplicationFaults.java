@@ -199,7 +199,8 @@ final class ReplicationFaults {
     }
 
     private void withholdMetadata() {
-        master.replication().withholdMetadata(first.brokerId(), 5_000_000);
+        master.metadata().drop(first, 5_000_000);
+        master.metadata().change("withheld");
         after(EVICTION_MS, () -> {
             if (isMember(first)) {
                 throw new MissedDeadline("a slave that delays metadata is still a member");

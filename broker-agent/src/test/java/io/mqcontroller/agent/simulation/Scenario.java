@@ -10,7 +10,9 @@ import java.util.function.Function;
  * @param script schedules its faults when the run begins
  */
 record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> script) {
-    static final Scenario RANDOM = random(Plan::draw);
+    static final Scenario RANDOM = new Scenario(
+            Plan::draw, (simulation, chance) -> simulation.clients().administer(chance.oneOf(1_000L, 20_000L)));
+    static final Scenario METADATA = new Scenario(MetadataFaults::plan, MetadataFaults::begin);
     static final Scenario SWITCHOVERS = random(chance -> Plan.draw(chance).withSwitchOversEvery(500));
     static final Scenario RECOMMENDED =
             random(chance -> Plan.draw(chance).withMinimum(chance).withSwitchOversEvery(2_000));
@@ -33,7 +35,12 @@ record Scenario(Function<Chance, Plan> plans, BiConsumer<Simulation, Chance> scr
 
     private static void administer(Simulation simulation, Chance chance) {
         int minimum = simulation.isHealed() ? 1 : chance.oneOf(1, 2, 2, 3);
-        simulation.brokers().forEach(broker -> broker.administer(minimum, chance.permille(150)));
+        for (SimBroker broker : simulation.brokers()) {
+            broker.setMinimum(minimum);
+            if (chance.permille(150)) {
+                broker.deliver(broker.life(), () -> simulation.clients().change(broker.metadata()));
+            }
+        }
         if (!simulation.isHealed()) {
             simulation.time().after(chance.between(100_000, 6_000_000), () -> administer(simulation, chance));
         }

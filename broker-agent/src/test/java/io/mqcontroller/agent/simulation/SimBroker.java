@@ -28,6 +28,8 @@ final class SimBroker extends SimProcess implements Broker {
     private final GroupKey group;
     private final AgentSettings settings;
     private final BrokerLog log;
+    private final SimTable table = new SimTable();
+    private final SimOffsets offsets = new SimOffsets(this);
     private final Retention retention;
     private final SimMasterAddress.Neighbours neighbours;
     private final SimCompanion companion;
@@ -40,7 +42,6 @@ final class SimBroker extends SimProcess implements Broker {
     private boolean promotionsFail;
     private boolean tailKept;
     private int minimum;
-    private boolean changesMetadata;
     private Consumer<GroupView> atRegistration = view -> {};
 
     // The fields from here on belong to one life of the process.
@@ -48,6 +49,8 @@ final class SimBroker extends SimProcess implements Broker {
     private Replication replication;
     private Writes writes;
     private HeldSends heldSends;
+    private SimMetadata metadata;
+    private String followed = "";
     private Role role = Role.NONE;
     private boolean leading;
     private int roleEpoch;
@@ -116,6 +119,7 @@ final class SimBroker extends SimProcess implements Broker {
         replication = new Replication(this, log);
         writes = new Writes(this, log, replication);
         heldSends = new HeldSends(this);
+        metadata = new SimMetadata(this, simulation.chanceOfMetadata());
         role = Role.NONE;
         leading = false;
         roleEpoch = 0;
@@ -127,6 +131,7 @@ final class SimBroker extends SimProcess implements Broker {
         } else {
             log.goBy(BrokerLog.EpochRule.ROCKETMQ);
             control = new RocketMqControl(this, settings);
+            simulation.invariants().onStartWithoutAgent(this);
         }
         control.begin();
         flushLater();
@@ -145,6 +150,7 @@ final class SimBroker extends SimProcess implements Broker {
     private void flushLater() {
         after(FLUSH_EVERY_US, () -> {
             log.flush();
+            metadata.flush();
             flushLater();
         });
     }
@@ -223,10 +229,8 @@ final class SimBroker extends SimProcess implements Broker {
         return minimum;
     }
 
-    /** An operator sets the minimum, and may wait for the confirmation of a change. */
-    void administer(int newMinimum, boolean awaitsChange) {
+    void setMinimum(int newMinimum) {
         minimum = newMinimum;
-        changesMetadata = awaitsChange;
     }
 
     @Override
@@ -292,6 +296,9 @@ final class SimBroker extends SimProcess implements Broker {
     /** @param switched told whether it is master now */
     void becomeMaster(int epoch, SortedSet<Long> syncStateSet, Consumer<Boolean> switched) {
         boolean wasLeading = leading;
+        if (!wasLeading) {
+            metadata.leaveRole();
+        }
         beginSwitch(wasLeading && keepsSlaves());
         boolean doomed = withAgent && promotionsFail;
         if (doomed && chance.permille(500)) {
@@ -309,6 +316,9 @@ final class SimBroker extends SimProcess implements Broker {
             }
             epochStart = log.size();
             writes.begin(AckRule.ALL_IN_SYNC, syncStateSet);
+            if (!wasLeading) {
+                metadata.lead(syncStateSet);
+            }
             replication.sendNew();
             if (withAgent) {
                 masterAddress.becomeMaster();
@@ -335,6 +345,10 @@ final class SimBroker extends SimProcess implements Broker {
 
     /** @param switched told whether it is a slave now */
     void becomeSlave(int epoch, String haAddress, Consumer<Boolean> switched) {
+        if (role != Role.SLAVE || !haAddress.equals(followed)) {
+            metadata.leaveRole();
+        }
+        followed = haAddress;
         beginSwitch(false);
         switchLater(false, switched, () -> {
             role = Role.SLAVE;
@@ -350,6 +364,7 @@ final class SimBroker extends SimProcess implements Broker {
     /** Ends its role, after a switch that may be under way. */
     void leaveGroup() {
         after(simulation.plan().switchMaxMs() * 1_000 + 1, () -> {
+            metadata.leaveRole();
             beginSwitch(false);
             role = Role.NONE;
             masterAddress.endMaster();
@@ -412,7 +427,7 @@ final class SimBroker extends SimProcess implements Broker {
                 Unfitness.Code.OTHER.because(unfit),
                 isMaster() ? replication.progress() : List.of(),
                 0,
-                !changesMetadata,
+                metadata.ledger().mayWithhold(),
                 Long.MAX_VALUE);
     }
 
@@ -509,6 +524,28 @@ final class SimBroker extends SimProcess implements Broker {
     public int epochAt(int offset) {
         EpochHistory.Start start = log.epochOf(offset);
         return start == null ? EpochHistory.BEFORE_CONTROLLERS : start.epoch();
+    }
+
+    @Override
+    public boolean hasEntry(String key) {
+        return table.entries().containsKey(key);
+    }
+
+    @Override
+    public long consumerOffset() {
+        return offsets.committed();
+    }
+
+    SimTable table() {
+        return table;
+    }
+
+    SimOffsets offsets() {
+        return offsets;
+    }
+
+    SimMetadata metadata() {
+        return metadata;
     }
 
     Optional<Identity> identity() {

@@ -136,7 +136,17 @@ final class SimNetwork {
      * @param lost on this side: refused, broken or closed by the other
      */
     Link dial(SimProcess from, SimProcess to, Consumer<Link> accepted, Runnable lost) {
-        Link link = new Link(from, to, lost);
+        return open(new Link(from, to, lost, false), accepted);
+    }
+
+    /** A connection to a broker's port for clients, which stays reachable while its replication port is blocked. */
+    Link dialClientPort(SimBroker from, SimBroker to, Runnable lost) {
+        return open(new Link(from, to, lost, true), link -> {});
+    }
+
+    private Link open(Link link, Consumer<Link> accepted) {
+        SimProcess from = link.dialer;
+        SimProcess to = link.other;
         links.removeIf(Link::isOver);
         links.add(link);
         if (to instanceof SimController) {
@@ -192,6 +202,7 @@ final class SimNetwork {
         private final int dialerLife;
         private final int otherLife;
         private final Runnable dialerLost;
+        private final boolean toClientPort;
         private Runnable otherLost = () -> {};
         private long lastToOtherUs;
         private long lastToDialerUs;
@@ -203,7 +214,8 @@ final class SimNetwork {
         private boolean dialerDone;
         private boolean otherDone;
 
-        private Link(SimProcess dialer, SimProcess other, Runnable dialerLost) {
+        private Link(SimProcess dialer, SimProcess other, Runnable dialerLost, boolean toClientPort) {
+            this.toClientPort = toClientPort;
             this.dialer = dialer;
             this.other = other;
             this.dialerLife = dialer.life();
@@ -285,11 +297,11 @@ final class SimNetwork {
         }
 
         private boolean isBlocked(SimProcess from, SimProcess to) {
-            return isCut(from, to) || blockedPorts.containsKey(other.name);
+            return isCut(from, to) || (!toClientPort && blockedPorts.containsKey(other.name));
         }
 
         private long noticeUs() {
-            if (blockedPorts.getOrDefault(other.name, false)) {
+            if (!toClientPort && blockedPorts.getOrDefault(other.name, false)) {
                 return SILENCE_NOTICED_US;
             }
             return healed ? 1_000 : chance.oneOf(1_000L, chance.between(1_000, 500_000), 2_000_000L);

@@ -50,14 +50,17 @@ public final class Simulation {
     private final QuietTopic quietTopic = new QuietTopic();
     private final SimNetwork network;
     private final Invariants invariants;
-    private final Chance clients;
+    private final Chance producers;
+    private final MetadataClients clients;
     private final Chance lookUps;
     private final Chance scripted;
+    private final Chance metadata;
     private final FaultInjector faults;
     private long lastMessage;
     private long steps;
     private boolean healed;
     private boolean producing = true;
+    private boolean replicatesMetadata = true;
 
     private Simulation(long seed, Mutant mutant, Scenario scenario) {
         this.seed = seed;
@@ -66,7 +69,7 @@ public final class Simulation {
         Chance chance = new Chance(seed);
         this.plan = scenario.plans().apply(chance.split());
         this.network = new SimNetwork(this, chance.split());
-        this.clients = chance.split();
+        this.producers = chance.split();
         List<NodeId> ids = new ArrayList<>();
         for (int i = 0; i < plan.controllers(); i++) {
             ids.add(new NodeId("n" + i));
@@ -91,6 +94,8 @@ public final class Simulation {
         }
         this.lookUps = chance.split();
         this.scripted = chance.split();
+        this.clients = new MetadataClients(this, chance.split());
+        this.metadata = chance.split();
         Set<Class<? extends Invariant>> without = new HashSet<>(plan.without());
         without.addAll(mutant.without());
         this.invariants = new Invariants(List.copyOf(brokers.values()), plan.driftPpm(), plan.unclean(), without);
@@ -130,6 +135,15 @@ public final class Simulation {
     }
 
     /**
+     * Makes all agents older ones, which replicate neither tables nor offsets. Their requests would shift the random delays of all other
+     * messages, so a seed that was recorded without them needs this to repeat its faults.
+     */
+    Simulation withoutMetadata() {
+        replicatesMetadata = false;
+        return this;
+    }
+
+    /**
      * Runs to the end.
      *
      * @throws SimulationFailure if anything went wrong
@@ -164,8 +178,9 @@ public final class Simulation {
     void begin() {
         lookUpLater();
         controllers.values().forEach(SimProcess::start);
-        brokers.values().forEach(broker -> time.after(clients.between(0, 2_000_000), broker::start));
+        brokers.values().forEach(broker -> time.after(producers.between(0, 2_000_000), broker::start));
         groups.forEach(this::produceLater);
+        clients.consume();
         faults.begin();
         scenario.script().accept(this, scripted);
     }
@@ -206,12 +221,13 @@ public final class Simulation {
 
     /** Clients write to each broker, whatever it is: each side of a cut has some. */
     private void produceLater(GroupKey group) {
-        time.after(clients.exponential(plan.writeEveryMs() * 1_000), () -> {
+        time.after(producers.exponential(plan.writeEveryMs() * 1_000), () -> {
             if (producing) {
                 for (SimBroker broker : brokersOf(group)) {
                     long number = ++lastMessage;
                     time.after(
-                            clients.between(0, 2_000), () -> broker.deliver(broker.life(), () -> broker.write(number)));
+                            producers.between(0, 2_000),
+                            () -> broker.deliver(broker.life(), () -> broker.write(number)));
                 }
                 produceLater(group);
             }
@@ -313,6 +329,22 @@ public final class Simulation {
 
     SimNetwork network() {
         return network;
+    }
+
+    MetadataClients clients() {
+        return clients;
+    }
+
+    boolean replicatesMetadata() {
+        return replicatesMetadata;
+    }
+
+    Chance chanceOfMetadata() {
+        return metadata.split();
+    }
+
+    boolean isProducing() {
+        return producing;
     }
 
     QuietTopic quietTopic() {

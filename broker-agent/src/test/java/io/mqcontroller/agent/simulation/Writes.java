@@ -63,6 +63,10 @@ final class Writes {
         return acking.contains(member);
     }
 
+    boolean isAllAck() {
+        return rule == AckRule.ALL_IN_SYNC;
+    }
+
     void use(AckRule newRule) {
         rule = newRule;
     }

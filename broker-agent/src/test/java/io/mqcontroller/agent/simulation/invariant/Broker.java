@@ -54,4 +54,10 @@ public interface Broker {
 
     /** By its epoch file; 0 if that names none. */
     int epochAt(int offset);
+
+    /** Whether its replicated table has this key. */
+    boolean hasEntry(String key);
+
+    /** The position of the log up to which its one consumer has committed; 0: none. */
+    long consumerOffset();
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks that the eviction of a straggler leaves {@code max(2, minInSyncReplicas)} members. A straggler is a connected slave that had
- * the whole log less than {@code haMaxTimeSlaveNotCatchup} ago, or {@code haStragglerMillis} ago if all-ack has a minimum of one.
+ * the whole log and each awaited change of metadata less than {@code haMaxTimeSlaveNotCatchup} ago, or {@code haStragglerMillis}
+ * ago if all-ack has a minimum of one.
  */
 @NullMarked
 public final class EvictionKeepsTheFloor implements Invariant {
@@ -56,7 +57,7 @@ public final class EvictionKeepsTheFloor implements Invariant {
             if (slave.ackOffset() > report.maxOffset()) {
                 master.diverged.add(slave.brokerId());
             } else if (slave.connected() && slave.ackOffset() == report.maxOffset()) {
-                master.caughtUpMs.put(slave.brokerId(), ownMs);
+                master.caughtUpMs.put(slave.brokerId(), ownMs - slave.metadataLagMs());
             }
         }
     }

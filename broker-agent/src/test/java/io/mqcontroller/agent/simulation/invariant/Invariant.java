@@ -71,6 +71,30 @@ public interface Invariant {
     /** The master has deleted its topic with the queue. */
     default void onTopicDeleted(Broker broker) {}
 
+    /** The broker's process has started without an agent. */
+    default void onStartWithoutAgent(Broker broker) {}
+
+    /** An administrator has created or deleted this entry on a master. */
+    default void onTableChanged(Broker master, String key) {}
+
+    /** An all-ack master tells the administrator that the last change of this entry has succeeded. */
+    default void onChangeConfirmed(Broker master, String key, boolean exists) {}
+
+    /** A master has received the slave's request for its table, which confirms what the slave has stored. */
+    default void onTableStored(Broker slave) {}
+
+    /** The slave replicates the log, but its master has received no request for tables from it. */
+    default void onSlaveUnheard(Broker slave) {}
+
+    /** The slave takes this consumer offset, a position of the log, from its master. */
+    default void onOffsetTaken(Broker slave, long offset) {}
+
+    /** The slave takes a progress that counts this message of its master's log as written. */
+    default void onProgressTaken(Broker slave, int offset, long message) {}
+
+    /** A master with this consumer offset hands over to a slave whose requests it receives. */
+    default void onOffsetHandedOver(Broker successor, long offset) {}
+
     /** The broker is about to truncate its log to this size. */
     default void beforeCut(Broker broker, int keep) {}
 

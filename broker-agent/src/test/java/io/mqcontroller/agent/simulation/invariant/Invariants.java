@@ -46,6 +46,9 @@ public final class Invariants {
                 new SwitchOverLosesNothing(brokers),
                 new OldLogSurvives(),
                 new QueueOffsetsSurvive(),
+                new ConfirmedChangeSurvives(brokers, unclean),
+                new OffsetsFollowTheLog(),
+                new SuccessorHasTheOffsets(),
                 new TruncatedIsSaved(),
                 new LogsAreAlike(),
                 new EpochsAreAlike()));
@@ -145,6 +148,38 @@ public final class Invariants {
 
     public void onTopicDeleted(Broker broker) {
         each(rule -> rule.onTopicDeleted(broker));
+    }
+
+    public void onStartWithoutAgent(Broker broker) {
+        each(rule -> rule.onStartWithoutAgent(broker));
+    }
+
+    public void onTableChanged(Broker master, String key) {
+        each(rule -> rule.onTableChanged(master, key));
+    }
+
+    public void onChangeConfirmed(Broker master, String key, boolean exists) {
+        each(rule -> rule.onChangeConfirmed(master, key, exists));
+    }
+
+    public void onTableStored(Broker slave) {
+        each(rule -> rule.onTableStored(slave));
+    }
+
+    public void onSlaveUnheard(Broker slave) {
+        each(rule -> rule.onSlaveUnheard(slave));
+    }
+
+    public void onOffsetTaken(Broker slave, long offset) {
+        each(rule -> rule.onOffsetTaken(slave, offset));
+    }
+
+    public void onProgressTaken(Broker slave, int offset, long message) {
+        each(rule -> rule.onProgressTaken(slave, offset, message));
+    }
+
+    public void onOffsetHandedOver(Broker successor, long offset) {
+        each(rule -> rule.onOffsetHandedOver(successor, offset));
     }
 
     public void beforeCut(Broker broker, int keep) {

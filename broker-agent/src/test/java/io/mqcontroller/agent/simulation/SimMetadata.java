@@ -1,0 +1,283 @@
+package io.mqcontroller.agent.simulation;
+
+import io.mqcontroller.agent.core.ledger.SlaveLedger;
+import io.mqcontroller.agent.core.ledger.Standing;
+import io.mqcontroller.agent.tables.ChangesReply;
+import io.mqcontroller.agent.tables.ChangesRequest;
+import io.mqcontroller.agent.tables.EntryProtocol;
+import io.mqcontroller.agent.tables.Follower;
+import io.mqcontroller.agent.tables.OffsetFeed;
+import io.mqcontroller.agent.tables.OffsetFollower;
+import io.mqcontroller.agent.tables.PendingChange;
+import io.mqcontroller.agent.tables.SharedLedger;
+import io.mqcontroller.agent.tables.TableFeed;
+import io.mqcontroller.agent.tables.TableFollower;
+import io.mqcontroller.agent.tables.TableReplica;
+import io.mqcontroller.raft.simulation.Chance;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the production ledger, feeds and followers in one life of a simulated broker, and takes them through its roles. A broker without an
+ * agent only serves its whole table and all offsets.
+ */
+@NullMarked
+final class SimMetadata {
+    /** As the ledger's limits, after which it takes a silent slave for an older agent. */
+    private static final long TABLES_WITHIN_MS = 3_000;
+
+    private static final long OFFSETS_SILENCE_MS = 10_000;
+
+    private final SimBroker broker;
+    private final Simulation simulation;
+    private final Chance chance;
+    private final SharedLedger ledger;
+    private final Optional<TableReplica> replica;
+    private final SimJob offsetJob;
+    private final OffsetFeed offsetFeed;
+    private final SortedSet<String> dropped = new TreeSet<>();
+    private final SortedMap<String, Long> tablesRequestedMs = new TreeMap<>();
+    private final SortedMap<Long, OffsetRequest> offsetRequests = new TreeMap<>();
+
+    private @Nullable TableFeed feed;
+    private @Nullable SimJob feedJob;
+    private @Nullable MetadataLink upstream;
+    private long offsetAtHandOver;
+
+    private record OffsetRequest(SimBroker slave, int life, long atMs) {}
+
+    SimMetadata(SimBroker broker, Chance chance) {
+        this.broker = broker;
+        this.chance = chance;
+        simulation = broker.simulation;
+        broker.table().load();
+        broker.offsets().load();
+        ledger = new SharedLedger(
+                draw(), () -> broker.writes().commitRule(), broker::nowMs, cause -> broker.after(0, broker::onSlaves));
+        replica = broker.hasAgent() && simulation.replicatesMetadata() ? Optional.of(open()) : Optional.empty();
+        offsetJob = new SimJob(broker);
+        offsetFeed = new OffsetFeed(broker.offsets()::offsets, this::draw, ledger, offsetJob::wake);
+        if (replica.isPresent()) {
+            offsetJob.start(() -> new Follower.Pause(offsetFeed.step()));
+        }
+    }
+
+    private long draw() {
+        return chance.between(1, Long.MAX_VALUE / 2);
+    }
+
+    private TableReplica open() {
+        try {
+            return new TableReplica(broker.table(), broker.table());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    SharedLedger ledger() {
+        return ledger;
+    }
+
+    // ---- roles
+
+    /** @param members of the SyncStateSet with which this broker was elected */
+    void lead(SortedSet<Long> members) {
+        ledger.lead();
+        broker.offsets().limitToLog();
+        if (replica.isPresent()) {
+            SimJob job = new SimJob(broker);
+            TableFeed served = new TableFeed(
+                    replica.get(), new TableFeed.Context(ledger, broker::roleEpoch, this::draw, text -> {}), job::wake);
+            job.start(() -> new Follower.Pause(served.step()));
+            feed = served;
+            feedJob = job;
+        }
+        if (simulation.mutant().expectsKeptMembers()) {
+            SortedSet<Long> kept = new TreeSet<>(members);
+            kept.remove(broker.brokerId());
+            ledger.expect(kept);
+        }
+    }
+
+    /** The slave has accepted this master's log, and connects to it. */
+    void follow(SimBroker master) {
+        if (replica.isPresent() && (upstream == null || !upstream.leadsTo(master))) {
+            leaveRole();
+            upstream = new MetadataLink(broker, master, replica.get());
+        }
+    }
+
+    void leaveRole() {
+        if (upstream != null) {
+            upstream.close();
+            upstream = null;
+        }
+        if (feed != null && feedJob != null) {
+            feedJob.end();
+            feed.end();
+            feed = null;
+        }
+        ledger.resign();
+    }
+
+    void onTruncated() {
+        broker.offsets().limitToLog();
+        if (upstream != null) {
+            upstream.onTruncated();
+        }
+    }
+
+    /** RocketMQ's own files follow in the background. */
+    void flush() {
+        broker.offsets().persist();
+        try {
+            if (replica.isPresent() && replica.get().needsFlush()) {
+                replica.get().flush();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    // ---- the master's decisions
+
+    /** Asks the ledger about a slave that has been connected since then. */
+    Standing review(SimBroker slave, long id, Object connection, long connectedMs, boolean learner) {
+        Long requestedMs = tablesRequestedMs.get(slave.name);
+        boolean overdue = broker.nowMs() - connectedMs > TABLES_WITHIN_MS;
+        if (requestedMs == null ? overdue || !broker.writes().waitsFor(id) : overdue && requestedMs < connectedMs) {
+            simulation.invariants().onSlaveUnheard(slave);
+        }
+        return simulation.mutant().standing(ledger.review(id, connection, learner));
+    }
+
+    void handOver() {
+        if (feed != null) {
+            offsetAtHandOver = broker.offsets().committed();
+            feed.handOver(ledger.ask(SlaveLedger::beginHandOver));
+            offsetJob.wake();
+        }
+    }
+
+    void onHandedOver(long successor) {
+        OffsetRequest last = offsetRequests.get(successor);
+        if (last != null
+                && broker.isMaster()
+                && broker.nowMs() - last.atMs() < OFFSETS_SILENCE_MS
+                && last.slave().life() == last.life()
+                && last.slave().isSlave()
+                && last.slave().roleEpoch() == broker.roleEpoch()) {
+            simulation.invariants().onOffsetHandedOver(last.slave(), offsetAtHandOver);
+        }
+    }
+
+    // ---- clients
+
+    /** An administrator creates this entry, or deletes it if it exists. */
+    void change(String key) {
+        TableFeed serving = feed;
+        if (!broker.isMaster() || serving == null) {
+            return;
+        }
+        PendingChange change = PendingChange.begin(ledger, () -> List.of(serving), PendingChange.WITHIN_MS);
+        boolean exists = !broker.hasEntry(key);
+        if (exists) {
+            broker.table().put(key, broker.name);
+        } else {
+            broker.table().remove(key);
+        }
+        simulation.note(broker.name, (exists ? "creates " : "deletes ") + key);
+        simulation.invariants().onTableChanged(broker, key);
+        long number = simulation.clients().onChange(broker.group(), key);
+        boolean allAck = broker.writes().isAllAck();
+        Mutant mutant = simulation.mutant();
+        change.confirm(allAck && mutant.awaitsMembers(), SlaveLedger.NO_MARK, mutant.bindsFormerMembers())
+                // Not within the future, which would swallow a violation.
+                .thenAccept(outcome -> broker.after(0, () -> {
+                    simulation.note(broker.name, "responds " + outcome + " for " + key);
+                    boolean confirmed = mutant.confirms(outcome);
+                    simulation.count(confirmed ? Counter.CHANGES_CONFIRMED : Counter.CHANGES_UNCONFIRMED);
+                    if (confirmed && allAck && simulation.clients().isLastChange(broker.group(), key, number)) {
+                        simulation.invariants().onChangeConfirmed(broker, key, exists);
+                    }
+                }));
+    }
+
+    /** The consumer commits all that it can read. */
+    void consume() {
+        if (broker.isMaster() && broker.control().takesWrites()) {
+            broker.offsets().commit(Math.min(broker.logSize(), broker.readableEnd()));
+        }
+    }
+
+    // ---- the requests of slaves
+
+    /** For this long, the slave's requests get no response, as if it could not reach the client port. */
+    void drop(SimBroker slave, long forUs) {
+        dropped.add(slave.name);
+        broker.after(forUs, () -> dropped.remove(slave.name));
+    }
+
+    boolean drops(SimBroker slave) {
+        return dropped.contains(slave.name);
+    }
+
+    CompletableFuture<TableFollower.Response> serve(SimBroker slave, EntryProtocol.Request request) {
+        if (!broker.hasAgent()) {
+            return CompletableFuture.completedFuture(
+                    new TableFollower.Response(TableFollower.Service.WHOLE_TABLES, new byte[0]));
+        }
+        tablesRequestedMs.put(slave.name, broker.nowMs());
+        ledger.tell(slaves -> slaves.onTablesFollowed(request.slaveId(), request.followed()));
+        if (!broker.isMaster() || feed == null) {
+            return notMaster();
+        }
+        simulation.invariants().onTableStored(slave);
+        return feed.serve(request)
+                .thenApply(page -> new TableFollower.Response(TableFollower.Service.ENTRIES, page.toBytes()));
+    }
+
+    CompletableFuture<Optional<OffsetFollower.Reading<ChangesReply, SimOffsets.Progress>>> serve(
+            SimBroker slave, int life, ChangesRequest request) {
+        if (!broker.hasAgent()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        } else if (!broker.isMaster()) {
+            return notMaster();
+        }
+        offsetRequests.put(request.brokerId(), new OffsetRequest(slave, life, broker.nowMs()));
+        CompletableFuture<OffsetFeed.Changes> changes = new CompletableFuture<>();
+        offsetFeed.serve(request, true, changes);
+        return changes.thenApply(
+                found -> Optional.of(reading(new ChangesReply(found.page(), "", "", found.handOver()))));
+    }
+
+    OffsetFollower.Reading<Map<String, Map<Integer, Long>>, SimOffsets.Progress> allOffsets() {
+        return reading(new TreeMap<>(broker.offsets().offsets()));
+    }
+
+    private <O> OffsetFollower.Reading<O, SimOffsets.Progress> reading(O offsets) {
+        return new OffsetFollower.Reading<>(
+                offsets, broker.offsets().progress(), simulation.mutant().logEndWithOffsets(broker.logSize()));
+    }
+
+    Set<String> restore(Map<String, Map<Integer, Long>> missing) {
+        boolean mayHaveLost =
+                broker.isMaster() && replica.isPresent() && !replica.get().isVerified();
+        return mayHaveLost ? broker.offsets().restore(missing) : Set.of();
+    }
+
+    private static <T> CompletableFuture<T> notMaster() {
+        return CompletableFuture.failedFuture(new IOException("this broker is not master"));
+    }
+}

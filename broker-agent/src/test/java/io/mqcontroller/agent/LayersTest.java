@@ -5,22 +5,23 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.mqcontroller.agent.runtime.AgentFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,15 @@ class LayersTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.mqcontroller.agent");
+
+    /** An asynchronous stage without an executor gets a new thread on a machine with two cores. */
+    private static final Pattern MAKES_THREAD_OR_SLEEPS = Pattern.compile(String.join(
+            "|",
+            "java\\.lang\\.Thread\\.(<init>|sleep)\\(.*",
+            "java\\.util\\.Timer\\..*",
+            "java\\.util\\.concurrent\\.(Executors\\.|\\w*(PoolExecutor|ForkJoinPool)\\.<init>|TimeUnit\\.sleep|locks\\.LockSupport\\.park).*",
+            ".*\\.(scheduleWithFixedDelay|scheduleAtFixedRate|delayedExecutor)\\(.*",
+            "java\\.util\\.concurrent\\.Completa\\w+\\.\\w+Async\\((?!.*Executor).*"));
 
     @Test
     void theCoreImportsOnlyJavaItselfAndTheParsersOfKeys() {
@@ -162,18 +172,46 @@ class LayersTest {
                 .check(CLASSES);
     }
 
-    /** An executor ends a periodic task at its first failure, and tells nobody. */
+    /** The companion and the Job of the chart are other programs. The dispatcher and the deadlines of sends are woken by unparking. */
     @Test
-    void noPeriodicTaskEndsSilently() {
-        List<String> unguarded = CLASSES.stream()
+    void onlyTheSchedulerMakesThreadsOrSleeps() {
+        String exempt = "jobs\\..*|(kubernetes\\.RollingRestart|rocketmq\\.process\\.CompanionMain"
+                + "|companion\\.(ClientPorts|ControllerKeepAlive|NameServerTunnel|StandstillWatch)"
+                + "|rocketmq\\.compat\\.DispatcherLoop)(\\$.*)?";
+        List<String> found = CLASSES.stream()
+                .filter(type -> !type.getName().substring(ROOT.length()).matches(exempt))
                 .flatMap(type -> type.getCodeUnits().stream())
-                .filter(code -> code.getMethodCallsFromSelf().stream()
-                        .anyMatch(call -> call.getName().matches("scheduleWithFixedDelay|scheduleAtFixedRate")))
-                .filter(code -> code.getMethodCallsFromSelf().stream()
-                        .noneMatch(call -> call.getTargetOwner().isEquivalentTo(AgentFailure.class)))
-                .map(JavaCodeUnit::getFullName)
+                .flatMap(code -> code.getCallsFromSelf().stream())
+                .filter(call -> MAKES_THREAD_OR_SLEEPS
+                        .matcher(call.getTarget().getFullName())
+                        .matches())
+                .filter(call -> !call.getOrigin().getFullName().endsWith(".RequestAdmission.poll()"))
+                .map(JavaCall::getDescription)
                 .toList();
-        assertEquals(List.of(), unguarded);
+        assertEquals(List.of(), found);
+    }
+
+    @Test
+    void theSchedulerKnowsNoBroker() {
+        classes()
+                .that()
+                .resideInAPackage(ROOT + "jobs..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("java..", "org.jspecify..", ROOT + "jobs..", ROOT + "spi..", ROOT + "core..")
+                .check(CLASSES);
+    }
+
+    /** A timeout of RocketMQ's synchronous call closes the connection that all calls to that broker share. */
+    @Test
+    void onlyThePeerClientCallsOtherBrokers() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("Peers")
+                .should()
+                .callMethodWhere(target(owner(nameMatching(".*\\.(Netty)?RemotingClient")))
+                        .and(target(nameMatching("invoke.*"))))
+                .check(CLASSES);
     }
 
     @Test

@@ -51,6 +51,9 @@ public final class CommitLog {
             long start = file.getKey();
             if (start >= to) {
                 break;
+            } else if (!others.isEmpty() && start < others.firstKey()) {
+                // Each replica deletes its expired files itself.
+                continue;
             }
             byte[] mine = read(file.getValue());
             byte[] theirs = others.containsKey(start) ? read(others.get(start)) : new byte[0];

@@ -53,6 +53,7 @@ class CommitLogTest {
     void comparesFromItsOwnFirstByteOn() throws IOException {
         CommitLog master = log("master", 0, 40, 0);
         assertEquals(40, log("late", 32, 40, 0).firstDifference(master, 40));
+        assertEquals(40, master.firstDifference(log("expired", 32, 40, 0), 40));
     }
 
     @Test

@@ -17,13 +17,10 @@ import org.jspecify.annotations.Nullable;
  * kind's period. Errors count too, because a truncated mapped file and a lack of threads both throw one.
  */
 public final class Job {
-    /** Until the first success, retries begin with this pause. A master rejects its slaves until its promotion has finished. */
-    private static final long FIRST_RETRY_MS = 16;
-
     private final JobKind kind;
     private final FailureLog failures;
+    private final FirstRetries retries = new FirstRetries();
     private Consumer<Throwable> failureListener = failure -> {};
-    private long retryMs = FIRST_RETRY_MS;
     private @Nullable AsyncRound round;
     private @Nullable Future<?> pause;
 
@@ -193,7 +190,7 @@ public final class Job {
         if (!ended) {
             failures.onSuccess();
         }
-        retryMs = kind.periodMs();
+        retries.onSuccess();
         return Math.max(pauseMs, TimeUnit.NANOSECONDS.toMillis(kind.restPerWork() * workNanos));
     }
 
@@ -204,7 +201,6 @@ public final class Job {
         if (!ended) {
             failures.onFailure(failure, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         }
-        retryMs = Math.min(kind.periodMs(), retryMs + retryMs / 4);
-        return retryMs;
+        return retries.nextPauseMs(kind.periodMs());
     }
 }

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.log;
 
 import io.mqcontroller.agent.core.EpochHistory;
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.rocketmq.peers.GroupIdentity;
 import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.runtime.AgentRequest;
@@ -50,14 +49,16 @@ public final class ReplicaLog implements MasterLog {
         private static final long serialVersionUID = 1;
 
         private final transient int code;
+        private final transient boolean unknownRequest;
 
-        RefusedException(String message, int code) {
+        RefusedException(String message, int code, boolean unknownRequest) {
             super(message);
             this.code = code;
+            this.unknownRequest = unknownRequest;
         }
 
         boolean isUnknownRequest() {
-            return AgentRequestAuthorization.mayLackAgent(code);
+            return unknownRequest;
         }
     }
 
@@ -110,7 +111,9 @@ public final class ReplicaLog implements MasterLog {
         GroupIdentity theirs = new GroupIdentity(found.getClusterName(), found.getBrokerName());
         if (!theirs.equals(group)) {
             throw new RefusedException(
-                    address + " belongs to the group " + theirs + ", not to " + group, ResponseCode.SYSTEM_ERROR);
+                    address + " belongs to the group " + theirs + ", not to " + group,
+                    ResponseCode.SYSTEM_ERROR,
+                    false);
         }
         List<EpochHistory.Start> starts = found.getEpochList().stream()
                 .map(entry -> new EpochHistory.Start(entry.getEpoch(), entry.getStartOffset()))
@@ -260,7 +263,9 @@ public final class ReplicaLog implements MasterLog {
         RemotingCommand answer = Peers.await(peers.call(address, request, timeoutMs));
         if (answer.getCode() != ResponseCode.SUCCESS) {
             throw new RefusedException(
-                    address + " answers " + answer.getCode() + " " + answer.getRemark(), answer.getCode());
+                    address + " answers " + answer.getCode() + " " + answer.getRemark(),
+                    answer.getCode(),
+                    Peers.lacksSupport(answer));
         }
         return answer.getBody() == null ? new byte[0] : answer.getBody();
     }

@@ -1,7 +1,6 @@
 package io.mqcontroller.agent.rocketmq.peers;
 
 import io.mqcontroller.agent.jobs.JobKind;
-import io.mqcontroller.agent.rocketmq.compat.AgentRequestAuthorization;
 import io.mqcontroller.agent.runtime.Clock;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -150,8 +149,12 @@ public final class Peers {
         return response.getBody() == null ? new byte[0] : response.getBody();
     }
 
-    /** Whether the response may come from an unmodified broker, or from an agent that is too old for the request. */
+    /**
+     * Whether the response may come from an unmodified broker, or from an agent that is too old for the request. From 5.5.1 on, authorization
+     * rejects every unknown code. If a permission is really missing, RocketMQ's own requests fail next.
+     */
     public static boolean lacksSupport(RemotingCommand response) {
-        return AgentRequestAuthorization.mayLackAgent(response.getCode());
+        return response.getCode() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
+                || response.getCode() == ResponseCode.NO_PERMISSION;
     }
 }

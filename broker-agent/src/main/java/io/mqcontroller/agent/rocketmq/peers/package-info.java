@@ -1,6 +1,2 @@
-/**
- * Carries requests between the brokers of a group, and runs the loops in which a slave follows its master.
- *
- * <p>Threads: one for each loop; a small pool sends lease requests; an event loop of the broker receives.
- */
+/** Carries requests between the brokers of a group: {@link io.mqcontroller.agent.rocketmq.peers.Peers} sends them all. */
 package io.mqcontroller.agent.rocketmq.peers;

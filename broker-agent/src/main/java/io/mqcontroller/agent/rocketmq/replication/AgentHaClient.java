@@ -1,6 +1,7 @@
 package io.mqcontroller.agent.rocketmq.replication;
 
 import io.mqcontroller.agent.core.health.Work;
+import io.mqcontroller.agent.jobs.FirstRetries;
 import io.mqcontroller.agent.rocketmq.authentication.SlaveAuthentication;
 import io.mqcontroller.agent.rocketmq.compat.DispatcherLoop;
 import io.mqcontroller.agent.rocketmq.compat.StoreInternals;
@@ -8,7 +9,6 @@ import io.mqcontroller.agent.rocketmq.compat.WakeableHaClient;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.log.CopyCheck;
 import io.mqcontroller.agent.rocketmq.log.LogRanges;
-import io.mqcontroller.agent.rocketmq.peers.FirstRetries;
 import io.mqcontroller.agent.rocketmq.replication.SyncedConfirmations.Confirmation;
 import io.mqcontroller.agent.rocketmq.tables.TopicGuard;
 import io.mqcontroller.agent.runtime.Clock;

@@ -1,4 +1,4 @@
-package io.mqcontroller.agent.rocketmq.peers;
+package io.mqcontroller.agent.jobs;
 
 import org.jspecify.annotations.NullMarked;
 

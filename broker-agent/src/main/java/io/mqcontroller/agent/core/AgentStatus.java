@@ -36,4 +36,9 @@ public record AgentStatus(
     public AgentStatus {
         Objects.requireNonNull(state, "state");
     }
+
+    /** Whether it is in the SyncStateSet, as far as the agent knows. */
+    public boolean isMember() {
+        return confirmed != null && confirmed.members().contains(brokerId);
+    }
 }

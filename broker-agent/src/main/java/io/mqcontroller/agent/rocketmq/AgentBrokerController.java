@@ -73,7 +73,7 @@ final class AgentBrokerController extends BrokerController {
             Optional.ofNullable(getTimerMessageStore()).ifPresent(BulkFlushWheel::replaceIn);
         }
         parts = new AgentAssembly(this, super::getBrokerAddr, super::changeSpecialServiceStatus, launch);
-        escapeBridge = parts.revivalReads();
+        escapeBridge = parts.clients().revivalReads();
         return true;
     }
 
@@ -90,22 +90,23 @@ final class AgentBrokerController extends BrokerController {
         replicasManager = parts.replicasManager();
         replicasManager.setFenced(true);
         stock.shutdown();
-        parts.schedulePeriodicTasks();
         return true;
     }
 
     /** The address under which the broker registers. RocketMQ's constructor already asks for it. */
     @Override
     public String getBrokerAddr() {
-        return parts == null ? super.getBrokerAddr() : parts.virtualIp().registeredAddress();
+        return parts == null
+                ? super.getBrokerAddr()
+                : parts.addresses().virtualIp().registeredAddress();
     }
 
     private Optional<String> tunnelTo(String nameServer) {
-        return parts == null ? Optional.empty() : parts.tunnelTo(nameServer);
+        return parts == null ? Optional.empty() : parts.addresses().tunnelTo(nameServer);
     }
 
     private List<String> replacedBy(String registered) {
-        return parts == null ? List.of() : parts.virtualIp().replacedBy(registered);
+        return parts == null ? List.of() : parts.addresses().virtualIp().replacedBy(registered);
     }
 
     @Override
@@ -168,13 +169,13 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     public Broker2Client getBroker2Client() {
-        return parts == null ? super.getBroker2Client() : parts.toClients();
+        return parts == null ? super.getBroker2Client() : parts.clients().toClients();
     }
 
     @Override
     public void registerMessageStoreHook() {
         super.registerMessageStoreHook();
-        parts.addPutMessageHooks(getMessageStore().getPutMessageHookList());
+        parts.clients().addPutMessageHooks(getMessageStore().getPutMessageHookList());
     }
 
     @Override
@@ -185,7 +186,7 @@ final class AgentBrokerController extends BrokerController {
 
     @Override
     public void setRequestPipeline(RequestPipeline stock) {
-        super.setRequestPipeline(parts.requestPipeline(stock));
+        super.setRequestPipeline(parts.clients().requestPipeline(stock));
     }
 
     /** Builds the response to a send on the thread that completes the write, unless a plug-in's hook could block that thread. */
@@ -256,6 +257,6 @@ final class AgentBrokerController extends BrokerController {
     /** Waits until the store is closed and nothing is forwarded any more. What RocketMQ stops after that is in memory. */
     void awaitClosed() throws InterruptedException {
         closed.await();
-        parts.releaseAddresses();
+        parts.addresses().release();
     }
 }

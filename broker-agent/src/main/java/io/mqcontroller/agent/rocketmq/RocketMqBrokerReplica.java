@@ -17,6 +17,7 @@ import io.mqcontroller.agent.rocketmq.comparison.LogComparer;
 import io.mqcontroller.agent.rocketmq.compat.RocketMqRelease;
 import io.mqcontroller.agent.rocketmq.config.AgentStoreConfig;
 import io.mqcontroller.agent.rocketmq.config.CertificateRenewal;
+import io.mqcontroller.agent.rocketmq.fencing.Fencing;
 import io.mqcontroller.agent.rocketmq.fencing.MasterServices;
 import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
 import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
@@ -28,6 +29,7 @@ import io.mqcontroller.agent.rocketmq.peers.Peers;
 import io.mqcontroller.agent.rocketmq.queues.ReplicatedQueues;
 import io.mqcontroller.agent.rocketmq.replication.ConfirmedHaService;
 import io.mqcontroller.agent.rocketmq.replication.MessageCount;
+import io.mqcontroller.agent.rocketmq.replication.StoreAssembly;
 import io.mqcontroller.agent.rocketmq.replication.StoreHealth;
 import io.mqcontroller.agent.rocketmq.replication.StoreRoleSwitch;
 import io.mqcontroller.agent.rocketmq.tables.BrokerTables;
@@ -92,25 +94,10 @@ final class RocketMqBrokerReplica implements BrokerReplica {
     private MasterRole messagesOf;
     private long messagesCountedNanos;
 
-    /**
-     * The broker's store, and what replicates and checks it.
-     *
-     * @param comparer empty: commit logs are not compared
-     */
-    record Store(
-            DefaultMessageStore messages,
-            ConfirmedHaService replication,
-            StoreRoleSwitch roles,
-            StoreHealth health,
-            Optional<LogComparer> comparer,
-            LogExtentWatch extent,
-            WorkMonitor work) {}
-
     RocketMqBrokerReplica(
-            Store parts,
-            BrokerTables tables,
-            WritesInProgress writes,
-            MasterServices services,
+            StoreAssembly parts,
+            Fencing fencing,
+            WorkMonitor work,
             ClientForwarding forwarding,
             Peers peers,
             HealthMonitor monitor,
@@ -123,14 +110,13 @@ final class RocketMqBrokerReplica implements BrokerReplica {
         roles = parts.roles();
         queues = ReplicatedQueues.of(store);
         health = parts.health();
+        tables = parts.tables();
         ledger = tables.slaves();
         comparer = parts.comparer();
         extent = parts.extent();
-        work = parts.work();
-        this.tables = tables;
-        this.writes = writes;
-        this.services = services;
-
+        this.work = work;
+        writes = fencing.writes();
+        services = fencing.services();
         this.forwarding = forwarding;
         this.peers = peers;
         this.monitor = monitor;

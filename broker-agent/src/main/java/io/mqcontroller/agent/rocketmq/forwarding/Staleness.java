@@ -16,7 +16,7 @@ public record Staleness(Supplier<AgentStatus> status, StoreRoleSwitch roles, Bro
     public boolean ofOffsets() {
         AgentStatus now = status.get();
         boolean hasTables = roles.leading() != null || (roles.following() != null && tables.complete());
-        return now == null || !isMember(now) || !hasTables;
+        return now == null || !now.isMember() || !hasTables;
     }
 
     /** Whether this broker has no role, was replaced as master unknown to RocketMQ, or has messages that its successor could lack. */
@@ -24,11 +24,6 @@ public record Staleness(Supplier<AgentStatus> status, StoreRoleSwitch roles, Bro
         AgentStatus now = status.get();
         return roles.leading() == null
                 ? roles.following() == null
-                : now.awaitsMembers() || (now.master() == 0 && !isMember(now));
-    }
-
-    /** Of the SyncStateSet, as far as the agent knows. */
-    public static boolean isMember(AgentStatus status) {
-        return status.confirmed() != null && status.confirmed().members().contains(status.brokerId());
+                : now.awaitsMembers() || (now.master() == 0 && !now.isMember());
     }
 }

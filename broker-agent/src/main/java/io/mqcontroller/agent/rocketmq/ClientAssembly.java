@@ -1,0 +1,173 @@
+package io.mqcontroller.agent.rocketmq;
+
+import io.mqcontroller.agent.core.AgentKeys;
+import io.mqcontroller.agent.core.AgentStatus;
+import io.mqcontroller.agent.jobs.JobKind;
+import io.mqcontroller.agent.jobs.JobScope;
+import io.mqcontroller.agent.rocketmq.consumers.ConsumerRewind;
+import io.mqcontroller.agent.rocketmq.fencing.AcceptanceLimits;
+import io.mqcontroller.agent.rocketmq.fencing.Fencing;
+import io.mqcontroller.agent.rocketmq.fencing.MinimumHook;
+import io.mqcontroller.agent.rocketmq.fencing.OwnWrites;
+import io.mqcontroller.agent.rocketmq.fencing.PermitHook;
+import io.mqcontroller.agent.rocketmq.fencing.SentBackHook;
+import io.mqcontroller.agent.rocketmq.fencing.WritesInProgress;
+import io.mqcontroller.agent.rocketmq.forwarding.AgentBroker2Client;
+import io.mqcontroller.agent.rocketmq.forwarding.ClientForwarding;
+import io.mqcontroller.agent.rocketmq.forwarding.JoinHook;
+import io.mqcontroller.agent.rocketmq.forwarding.PinnedConnections;
+import io.mqcontroller.agent.rocketmq.forwarding.ProxyForwarder;
+import io.mqcontroller.agent.rocketmq.forwarding.RoutedRocketMq;
+import io.mqcontroller.agent.rocketmq.forwarding.Staleness;
+import io.mqcontroller.agent.rocketmq.health.Deliveries;
+import io.mqcontroller.agent.rocketmq.health.HealthMonitor;
+import io.mqcontroller.agent.rocketmq.health.RevivalReads;
+import io.mqcontroller.agent.rocketmq.order.ConsumerClaims;
+import io.mqcontroller.agent.rocketmq.peers.Peers;
+import io.mqcontroller.agent.rocketmq.pops.MisdatedPopHook;
+import io.mqcontroller.agent.rocketmq.pops.PopRecords;
+import io.mqcontroller.agent.rocketmq.replication.StoreAssembly;
+import io.mqcontroller.agent.runtime.AgentConfig;
+import io.mqcontroller.agent.runtime.BrokerAgent;
+import io.mqcontroller.agent.runtime.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.net.Broker2Client;
+import org.apache.rocketmq.broker.failover.EscapeBridge;
+import org.apache.rocketmq.remoting.pipeline.RequestPipeline;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.hook.PutMessageHook;
+import org.jspecify.annotations.NullMarked;
+
+/** Wires what a client's request passes on its way into the store: the pipeline, the processors and the hooks. Their order matters. */
+@NullMarked
+final class ClientAssembly {
+    private final BrokerController broker;
+    private final AgentConfig config;
+    private final BrokerAuthentication authentication;
+    private final Fencing fencing;
+    private final StoreAssembly store;
+    private final PortHandover ports;
+    private final ConsumerClaims claims;
+    private final ConsumerRewind consumers;
+    private final ClientForwarding forwarding;
+    private final Broker2Client toClients;
+    private final Deliveries deliveries;
+
+    ClientAssembly(
+            BrokerController broker,
+            AgentConfig config,
+            BrokerAuthentication authentication,
+            Fencing fencing,
+            StoreAssembly store,
+            BrokerAddresses addresses,
+            Supplier<AgentStatus> status) {
+        this.broker = broker;
+        this.config = config;
+        this.authentication = authentication;
+        this.fencing = fencing;
+        this.store = store;
+        ports = addresses.ports();
+        claims = new ConsumerClaims(broker, store.tables()::replicate);
+        consumers = new ConsumerRewind(broker, System::nanoTime);
+        store.replicateWith(consumers, claims);
+        forwarding = new ClientForwarding(
+                new RoutedRocketMq(
+                        broker,
+                        addresses::ownWhileHeld,
+                        store.replication()::commitRule,
+                        store.replication()::newestEpoch,
+                        new Staleness(status, store.roles(), store.tables()),
+                        () -> addresses.otherMaster(store.roles()),
+                        config.get(AgentKeys.FAIL_UNCONFIRMED_SENDS),
+                        config.producerTimeouts()),
+                ports.connections(),
+                fencing.writes()::mayBegin,
+                ProxyForwarder.of(broker.getNettyClientConfig(), broker.getBrokerConfig()),
+                config.get(AgentKeys.RELAY_SENDS_AT_STOP_MS),
+                Clock::monotonicMs);
+        toClients = new AgentBroker2Client(broker, forwarding::expectsClients);
+        deliveries = new Deliveries(broker, fencing.positions()::retentionHold);
+        fencing.positions().onDrop(deliveries.drops()::add);
+    }
+
+    ClientForwarding forwarding() {
+        return forwarding;
+    }
+
+    Broker2Client toClients() {
+        return toClients;
+    }
+
+    EscapeBridge revivalReads() {
+        return new RevivalReads(broker, deliveries.drops());
+    }
+
+    HealthMonitor newMonitor(Peers peers, Supplier<BrokerAgent> agent) {
+        return new HealthMonitor(
+                broker,
+                peers,
+                forwarding.admission().sends(),
+                deliveries,
+                ports.connections()::census,
+                ports.connections().descriptors(),
+                authentication.replicationProbe(),
+                agent);
+    }
+
+    RequestPipeline requestPipeline(RequestPipeline stock) {
+        RequestPipeline guarded = authentication.pipeline(stock).pipe(ports.connections());
+        return config.masterService().isPresent()
+                ? guarded.pipe(new PinnedConnections(fencing.permit()::mayAppend, forwarding::remainingMs))
+                : guarded;
+    }
+
+    /** Adds the agent's hooks before RocketMQ's, which give a delayed message another topic. */
+    void addPutMessageHooks(List<PutMessageHook> hooks) {
+        DefaultMessageStore messages = store.messages();
+        WritesInProgress writes = fencing.writes();
+        AcceptanceLimits limits = new AcceptanceLimits(messages, writes);
+        PermitHook permitted = new PermitHook(writes, store.health());
+        hooks.replaceAll(limits::around);
+        hooks.addAll(
+                0,
+                List.of(
+                        new OwnWrites(
+                                messages,
+                                writes,
+                                permitted::mayAppend,
+                                fencing.services()::areRunning,
+                                fencing.positions()::reportDrop),
+                        limits,
+                        // The topic first: a sync must not come between the check of the permit and the append.
+                        store.tables().topicHook(),
+                        permitted,
+                        new SentBackHook(writes),
+                        new MisdatedPopHook(PopRecords.of(broker), System::currentTimeMillis),
+                        new MinimumHook(writes, store.replication()::commitRule),
+                        authentication.bornHosts(),
+                        new JoinHook(messages, broker.getBrokerConfig())));
+    }
+
+    /** Needs RocketMQ's own processors to be registered. */
+    void registerProcessors(BrokerAgent agent) {
+        WritesInProgress writes = fencing.writes();
+        RequestRouting routing = new RequestRouting(broker, store.tables());
+        routing.routeClientRequests(writes, forwarding.router(writes), claims, consumers);
+        routing.serveResends(writes);
+        routing.holdEarlyReplies(forwarding);
+        routing.countPulls(deliveries.pulls());
+        routing.admit(forwarding.admission());
+        // A thread's first write allocates and clears a buffer for the largest message.
+        forwarding.admission().start(() -> broker.getMessageStore()
+                .getCommitLog()
+                .getPutMessageThreadLocal()
+                .get());
+        routing.serveAgentRequests(agent, store.damageReports(), authentication.credentialsQuestion());
+    }
+
+    void start(JobScope jobs) {
+        jobs.add(JobKind.FOLLOW_CLOCK).repeat(claims::followClock);
+    }
+}

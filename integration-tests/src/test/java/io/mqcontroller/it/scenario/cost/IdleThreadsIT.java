@@ -1,16 +1,25 @@
 package io.mqcontroller.it.scenario.cost;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.mqcontroller.it.application.ReferenceApplication;
 import io.mqcontroller.it.application.ShortTimers;
 import io.mqcontroller.it.cluster.TestCluster;
 import io.mqcontroller.it.delivery.MessageKind;
+import io.mqcontroller.it.fault.Report;
 import io.mqcontroller.it.process.ManagedProcess;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** With the agent, the threads of transactions sleep until they have work. RocketMQ's keep a core busy each. */
+/** The agent needs few threads. With it, the threads of transactions sleep until they have work. RocketMQ's keep a core busy each. */
 class IdleThreadsIT {
+    private static final int MAX_THREADS = 35;
+
     @Test
     void bothThreadsSleepAndDoTheirWork() {
         try (TestCluster cluster = ShortTimers.brokers(TestCluster.of("idle").longTimeouts())
@@ -23,6 +32,7 @@ class IdleThreadsIT {
             Path ended = cluster.master().store().resolve("consumequeue/RMQ_SYS_TRANS_OP_HALF_TOPIC");
             try (ReferenceApplication later = ReferenceApplication.start(cluster, "later", ShortTimers.CLIENTS)) {
                 later.awaitAcknowledged(MessageKind.TRANSACTION, 1);
+                cluster.brokers().forEach(broker -> awaitFewThreads(cluster, broker.process()));
                 cluster.await("the master notes which transactions have ended", 60, () -> Files.exists(ended));
             }
             awaitAsleep(cluster, cluster.master().process(), "TransactionalOpBatchService");
@@ -31,6 +41,28 @@ class IdleThreadsIT {
             cluster.await("one broker saves its metrics", 30, () -> Files.exists(metrics));
             awaitAsleep(cluster, cluster.brokers().get(0).process(), "TransactionFlushService");
         }
+    }
+
+    /** The lanes add threads while work blocks, and give them up again. */
+    private static void awaitFewThreads(TestCluster cluster, ManagedProcess broker) {
+        List<String> threads = cluster.await(
+                "the agent has at most " + MAX_THREADS + " threads",
+                60,
+                () -> threadsOfAgent(broker),
+                names -> names.size() <= MAX_THREADS);
+        Report.line("threads of an agent: " + threads.size());
+        assertTrue(threads.contains("mqagent-timer"), threads::toString);
+    }
+
+    private static List<String> threadsOfAgent(ManagedProcess broker) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> tasks =
+                Files.newDirectoryStream(Path.of("/proc", Long.toString(broker.pid()), "task"))) {
+            for (Path task : tasks) {
+                names.add(Files.readString(task.resolve("comm")).strip());
+            }
+        }
+        return names.stream().filter(name -> name.startsWith("mqagent")).toList();
     }
 
     private static void awaitAsleep(TestCluster cluster, ManagedProcess broker, String thread) {
